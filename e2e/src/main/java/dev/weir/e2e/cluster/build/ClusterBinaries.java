@@ -86,6 +86,24 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
               "4a8fa981eac59809147c0ca4fc17ad5b066c16c2499e75d992fe5129e07a34fa",
               "f94e4feef98323f4f56aff8859d8d108df59b38cc92f63043f8cb182ab0dcd42"),
           "envoy/_bin/envoy");
+  private static final List<CondaPackage> READY_KUBERNETES =
+      List.of(
+          new CondaPackage(
+              "kubernetes-server",
+              "1.34.3",
+              "631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907",
+              List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")),
+          new CondaPackage(
+              "kubernetes-node",
+              "1.34.3",
+              "d1f62e267993e810823d9feecd9937b0295115d285a703e345630a9df4131c16",
+              List.of("kubelet", "kube-proxy")));
+  private static final CondaPackage READY_MINIO =
+      new CondaPackage(
+          "minio-server",
+          "2025.01.20.14.49.07",
+          "64ec235861580506d91aea596e7459afe2587322567246a35b247318606db43b",
+          List.of("minio"));
   private static final ReadyClients READY_CLIENTS = new ReadyClients();
   private static final DebianPackages TOOLS =
       new DebianPackages(
@@ -95,6 +113,27 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
 
   /** Folder with etcd and the parts of Kubernetes, each under its name. */
   public Path kubernetes() {
+    return CondaPackage.isAvailable() ? fetchKubernetes() : buildKubernetes();
+  }
+
+  /** Only etcd is built: conda-forge has 3.4, and this Kubernetes is released with 3.6. */
+  private Path fetchKubernetes() {
+    GoBuild etcd = new GoBuild("etcd", sources, "go.etcd.io/etcd/server/v3", List.of());
+    InputHash hash = etcd.hash();
+    READY_KUBERNETES.forEach(ready -> ready.addTo(hash));
+    return cache.require(
+        "kubernetes",
+        hash,
+        target -> {
+          for (CondaPackage ready : READY_KUBERNETES) {
+            ready.extractTo(target, progress);
+          }
+          etcd.build(target, progress);
+          Files.move(target.resolve("server"), target.resolve("etcd"));
+        });
+  }
+
+  private Path buildKubernetes() {
     String[] numbers = KUBERNETES_VERSION.substring(1).split("\\.", 3);
     GoBuild build =
         new GoBuild(
@@ -123,7 +162,14 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
 
   /** The MinIO server, an object store. */
   public Path minio() {
-    return require("minio", "github.com/minio/minio").resolve("minio");
+    Path folder =
+        CondaPackage.isAvailable()
+            ? cache.require(
+                "minio",
+                READY_MINIO.addTo(new InputHash()),
+                target -> READY_MINIO.extractTo(target, progress))
+            : require("minio", "github.com/minio/minio");
+    return folder.resolve("minio");
   }
 
   /** Helm, which installs charts. Without a cluster it assumes one of the version above. */

@@ -49,10 +49,12 @@ record GoBuild(String name, Path module, String commands, List<String> variables
     AtomicLong packages = new AtomicLong();
     AtomicLong reported = new AtomicLong(System.nanoTime());
     Command.of("go", "build", "-v", "-trimpath", "-mod=readonly", "-buildvcs=false")
-        .and("-ldflags", linkerFlags())
+        // The linker drops debug information, so the compiler need not write it.
+        .and("-gcflags=all=-dwarf=false", "-ldflags", linkerFlags())
         .and("-o", target + "/", commands)
         .in(module)
         .with("CGO_ENABLED", "0")
+        .with("GOGC", "400")
         .within(LIMIT)
         .follow(
             "build " + name,
