@@ -82,6 +82,8 @@ export default defineConfig({
     setupFiles: ['src/test-setup.ts'],
     include: ['src/**/*.test.{ts,tsx}'],
     css: false,
+    // Loading jsdom and Ant Design again for each file takes longer than all the tests.
+    isolate: false,
     testTimeout: 60_000,
   },
 });
