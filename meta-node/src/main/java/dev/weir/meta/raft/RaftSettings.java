@@ -66,11 +66,16 @@ final class RaftSettings {
     return properties;
   }
 
-  /** Keys and authorities of the log's connections, where they have TLS. */
+  /** For the log's connections: the check of recipients, and keys where they use TLS. */
   static Parameters parameters(MetaConfig config) {
     Parameters parameters = new Parameters();
+    if (config.alone()) {
+      return parameters;
+    }
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters, (server, services) -> server.intercept(new RecipientCheck(config.self().id())));
     PartTls tls = config.tls();
-    if (tls != null && !config.alone()) {
+    if (tls != null) {
       GrpcConfigKeys.TLS.setConf(
           parameters,
           GrpcTlsConfig.newBuilder()

@@ -137,11 +137,36 @@ class MembershipIT {
       }
 
       // Then
-      assertThatThrownBy(() -> read(left))
-          .isInstanceOfSatisfying(
-              WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
+      assertReadTimesOut(left);
       assertThat(node.status().leaderId()).isNotEqualTo("n2");
     }
+  }
+
+  @Test
+  void shouldTakeInANewNodeAtTheAddressOfALostMember() {
+    try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
+      // Given a new node that gets the heartbeats for a lost member
+      grow(group, 3);
+      group.replace(2);
+      RaftNode replacement = group.node(2).orElseThrow();
+      assertReadTimesOut(replacement);
+
+      // When the lost member is removed, and more than an election timeout passes
+      RaftNode node = group.node(0).orElseThrow();
+      node.changeMembers(group.first(2), PATIENCE_MILLIS);
+      assertReadTimesOut(replacement);
+
+      // Then the new node can still join
+      node.changeMembers(group.first(3), PATIENCE_MILLIS);
+      TestingGroup.awaitAnswer(() -> read(replacement));
+      assertThat(replacement.status().peerIds()).containsExactlyInAnyOrder("n0", "n1", "n2-new");
+    }
+  }
+
+  private static void assertReadTimesOut(RaftNode node) {
+    assertThatThrownBy(() -> read(node))
+        .isInstanceOfSatisfying(
+            WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
   }
 
   private static Transaction put(String key) {

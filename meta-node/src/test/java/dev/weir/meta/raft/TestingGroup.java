@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
@@ -50,7 +51,7 @@ public final class TestingGroup implements AutoCloseable {
       Path folder, int size, int founders, long snapshotEveryEntries, long timeoutMillis) {
     this.folder = folder;
     this.timeoutMillis = timeoutMillis;
-    this.peers = peers(size);
+    this.peers = new CopyOnWriteArrayList<>(peers(size));
     this.founders = founders;
     this.nodes = new AtomicReferenceArray<>(size);
     this.snapshotEveryEntries = snapshotEveryEntries;
@@ -90,7 +91,7 @@ public final class TestingGroup implements AutoCloseable {
 
   /** The first {@code count} nodes. */
   List<MetaConfig.Peer> first(int count) {
-    return peers.subList(0, count);
+    return List.copyOf(peers.subList(0, count));
   }
 
   /** Ports that were free a moment ago, all different. */
@@ -129,7 +130,7 @@ public final class TestingGroup implements AutoCloseable {
     return new MetaConfig(
         peers.get(node),
         null,
-        node < founders ? peers.subList(0, founders) : List.of(),
+        node < founders ? first(founders) : List.of(),
         dataFolder(node),
         "warehouse",
         null,
@@ -174,6 +175,15 @@ public final class TestingGroup implements AutoCloseable {
     }
   }
 
+  /** Starts a node with an empty disk and a new id at the same address, as a pod does. */
+  void replace(int node) {
+    stop(node);
+    wipe(node);
+    MetaConfig.Peer lost = peers.get(node);
+    peers.set(node, new MetaConfig.Peer(lost.id() + "-new", lost.host(), lost.port()));
+    start(node);
+  }
+
   public Optional<RaftNode> node(int node) {
     return Optional.ofNullable(nodes.get(node));
   }
@@ -192,7 +202,7 @@ public final class TestingGroup implements AutoCloseable {
   private int leader() {
     for (int i = 0; i < size(); i++) {
       RaftNode node = nodes.get(i);
-      if (node != null && node.status().leaderId().equals("n" + i)) {
+      if (node != null && node.status().leaderId().equals(peers.get(i).id())) {
         return i;
       }
     }

@@ -240,7 +240,6 @@ class MembershipIT {
                 .isEqualTo(ready));
   }
 
-  /** On a busy machine the group sometimes does not take in the new member, for minutes. */
   @Test
   @Tag("long")
   void shouldTakeInAMemberThatLostItsDiskAndNeverFoundASecondGroup() throws Exception {

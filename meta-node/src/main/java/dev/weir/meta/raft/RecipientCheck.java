@@ -1,0 +1,66 @@
+package dev.weir.meta.raft;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/**
+ * Refuses Raft requests that are addressed to another member. A pod that lost its disk returns at
+ * its old address with a new id, and Ratis 3.3 does not check the recipient. The new node would
+ * follow the leader in place of the lost member. When the group then removes that member, the
+ * heartbeats stop; the node starts an election, finds that it is no member, and shuts down for
+ * good.
+ *
+ * @param self id of this node
+ */
+record RecipientCheck(String self) implements ServerInterceptor {
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+      private boolean refused;
+
+      @Override
+      public void onMessage(Q message) {
+        if (refused) {
+          return;
+        }
+        if (isForThisNode(message)) {
+          super.onMessage(message);
+        } else {
+          refused = true;
+          call.close(
+              Status.UNAVAILABLE.withDescription("this address now belongs to the node " + self),
+              new Metadata());
+        }
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (!refused) {
+          super.onHalfClose();
+        }
+      }
+    };
+  }
+
+  private boolean isForThisNode(Object message) {
+    return switch (message) {
+      case AppendEntriesRequestProto request -> namesThisNode(request.getServerRequest());
+      case InstallSnapshotRequestProto request -> namesThisNode(request.getServerRequest());
+      case RequestVoteRequestProto request -> namesThisNode(request.getServerRequest());
+      default -> true;
+    };
+  }
+
+  private boolean namesThisNode(RaftRpcRequestProto header) {
+    return header.getReplyId().toStringUtf8().equals(self);
+  }
+}
