@@ -86,7 +86,7 @@ export function ChartDialog({
               placeholder="Title"
               maxLength={200}
               value={chart.title ?? ''}
-              onChange={(event) => setChart({ ...chart, title: event.target.value })}
+              onChange={({ target: { value } }) => setChart((old) => ({ ...old, title: value }))}
             />
           </fieldset>
           <KindPicker

@@ -1,0 +1,37 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { act, fireEvent, render, screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import type { CellRun, NotebookCell, NotebookSpec } from '../../api/types.ts';
+import { ChartDialog } from './ChartDialog.tsx';
+import { showResults } from './results.ts';
+
+const resultWith = (name: string, type: string, value: unknown) =>
+  ({ name, sql: '', rows: [[value]], status: { columns: [{ name: 'n', type }] } }) as unknown as CellRun;
+
+it('keeps the suggested chart when the title is typed before the suggestion is shown', () => {
+  const client = new QueryClient();
+  showResults(client, 'book', [resultWith('word', 'VARCHAR', 'a'), resultWith('total', 'BIGINT', 42)]);
+  const added: NotebookCell['chart'][] = [];
+  render(
+    <QueryClientProvider client={client}>
+      <ChartDialog
+        slug="book"
+        spec={{ cells: [] } as unknown as NotebookSpec}
+        chart={{ query: 'word', type: 'Table' }}
+        isNew
+        queries={['word', 'total']}
+        onDone={(chart) => added.push(chart)}
+        onClose={() => {}}
+      />
+    </QueryClientProvider>,
+  );
+
+  // In one act, so that the second event comes while React still has updates to render.
+  act(() => {
+    fireEvent.change(screen.getByLabelText('Cell'), { target: { value: 'total' } });
+    fireEvent.change(screen.getByLabelText('Title of the chart'), { target: { value: 'Total' } });
+  });
+  fireEvent.click(screen.getByText('Add the chart'));
+
+  expect(added).toMatchObject([{ query: 'total', title: 'Total', type: 'BigNumber' }]);
+});
