@@ -1,6 +1,7 @@
 // A real Chromium against a running Weir: WEIR_URL and WEIR_TOKEN say where and who.
 import { mkdirSync } from 'node:fs';
 import { after, afterEach, before } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
 
 export const url = (process.env.WEIR_URL ?? 'http://127.0.0.1:7400').replace(/\/$/, '');
@@ -69,6 +70,18 @@ export function browserForTests({ flags = [], home = process.env.HOME } = {}) {
     if (path !== null) await page.goto(url + path);
     return page;
   };
+}
+
+/** Calls `read` until `isWanted` accepts its value, and returns that. After the timeout it fails with the last value. */
+export async function eventually(read, isWanted) {
+  const end = performance.now() + TIMEOUT_MILLIS;
+  for (;;) {
+    const value = await read();
+    if (isWanted(value)) return value;
+    if (performance.now() > end)
+      throw new Error(`${isWanted} never held; last value: ${JSON.stringify(value)}`);
+    await setTimeout(100);
+  }
 }
 
 const SCREENS = new URL('./screens/', import.meta.url).pathname;

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { setTimeout } from 'node:timers/promises';
-import { browserForTests, picture, token, url } from './browser.mjs';
+import { browserForTests, eventually, picture, token, url } from './browser.mjs';
 
 const title = `Written in the browser ${Date.now()}`;
 const slug = title.toLowerCase().replaceAll(' ', '-');
@@ -15,13 +14,11 @@ const cell = (page, name) => page.getByRole('article', { name, exact: true });
 const button = (place, name) => place.getByRole('button', { name, exact: true });
 const last = (page) => page.locator('.add-cell.last');
 const names = (page) => page.locator('article').evaluateAll((all) => all.map((one) => one.id));
-const saved = async (test) => {
-  for (;;) {
-    const notebook = (await (await api(slug)).json()).resource;
-    if (test(notebook.spec)) return notebook;
-    await setTimeout(100);
-  }
-};
+const saved = (test) =>
+  eventually(
+    async () => (await (await api(slug)).json()).resource,
+    ({ spec }) => test(spec),
+  );
 
 async function write(page, name, text) {
   await cell(page, name).locator('.writable').click();

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
-import { browserForTests, picture, token, url } from '../browser.mjs';
+import { browserForTests, eventually, picture, token, url } from '../browser.mjs';
 
 const slug = 'together';
 const other = process.env.WEIR_OTHER_URL;
@@ -115,9 +115,10 @@ describe('three people at two web servers', () => {
 
     // Others find it, at the other server too, unless it is not shared with them.
     const began = performance.now();
-    let hits;
-    do hits = await call(other, 'search?q=zeppelin0', { as: tokens.ben });
-    while (hits.length === 0);
+    const hits = await eventually(
+      () => call(other, 'search?q=zeppelin0', { as: tokens.ben }),
+      (found) => found.length > 0,
+    );
     console.log(
       `found at the other server ${Math.round(performance.now() - began)} ms after the last letter`,
     );
@@ -169,12 +170,14 @@ describe('three people at two web servers', () => {
       (word, i) => word && `${word} zeppelin${i / 2} 😀 ภาษาไทย and more`,
     );
     for (const page of pages) {
-      let text;
-      do text = await textOf(page);
-      while (text.join('\n') !== wanted.join('\n'));
+      await eventually(
+        () => textOf(page),
+        (lines) => lines.join('\n') === wanted.join('\n'),
+      );
     }
-    let text;
-    do text = (await call(url, `notebooks/${slug}`)).resource.spec.cells[0].text;
-    while (text !== wanted.join('\n'));
+    await eventually(
+      () => call(url, `notebooks/${slug}`),
+      ({ resource }) => resource.spec.cells[0].text === wanted.join('\n'),
+    );
   });
 });
