@@ -251,6 +251,7 @@
           <version>3.5.3</version>
           <configuration>
             <argLine>${weir.jvm.args} -Xmx1g</argLine>
+            <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             </systemPropertyVariables>
@@ -261,6 +262,7 @@
           <version>3.5.3</version>
           <configuration>
             <argLine>${weir.jvm.args} -Xmx1g</argLine>
+            <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             </systemPropertyVariables>

@@ -31,11 +31,8 @@
             <include>**/*IT.java</include>
             <include>**/*E2E.java</include>
           </includes>
-          <argLine>${weir.jvm.args} -Xmx2g</argLine>
-          <properties>
-            <!-- One after the other: real pods need the machine for themselves. -->
-            <configurationParameters>junit.jupiter.execution.parallel.enabled=false</configurationParameters>
-          </properties>
+          <!-- Hashes of images and TLS handshakes are slow without the second compiler. -->
+          <argLine>${weir.jvm.args} -XX:TieredStopAtLevel=4 -Xmx2g</argLine>
           <systemPropertyVariables>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <weir.root>${maven.multiModuleProjectDirectory}</weir.root>

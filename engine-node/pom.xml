@@ -41,6 +41,11 @@
   <build>
     <plugins>
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
+      <plugin>
+        <!-- Modules local and operator wait for these tests, and one JVM uses only one core. -->
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -43,7 +43,8 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Some run beside one another: see junit-platform.properties. -->
+          <!-- These tests mostly wait for controllers. Each JVM has an API server of its own and runs one class at a time. -->
+          <forkCount>2</forkCount>
           <argLine>${weir.jvm.args} -Xmx2g</argLine>
           <systemPropertyVariables>
             <weir.root>${maven.multiModuleProjectDirectory}</weir.root>

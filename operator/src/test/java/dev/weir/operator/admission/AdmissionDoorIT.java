@@ -3,6 +3,7 @@ package dev.weir.operator.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.operator.TestingPorts;
 import dev.weir.operator.metrics.OperatorMetrics;
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
@@ -12,7 +13,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -63,10 +63,7 @@ class AdmissionDoorIT {
 
   @BeforeEach
   void start() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      port = socket.getLocalPort();
-    }
+    int port = TestingPorts.findFree();
     admission = new Admission(this::check, new OperatorMetrics(new CollectorRegistry()), PATIENCE);
     door = new AdmissionDoor(new InetSocketAddress("127.0.0.1", port), admission, PATIENCE);
     door.use(credential(), PATH);

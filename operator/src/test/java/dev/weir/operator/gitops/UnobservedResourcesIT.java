@@ -11,7 +11,6 @@ import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
 import dev.weir.operator.runtime.ControlPlane;
-import dev.weir.operator.runtime.OnControlPlane;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * cluster that is the time between the creation of a resource and its first status.
  */
 @Tag("long") // builds Flux
-@OnControlPlane
 class UnobservedResourcesIT {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
 

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@OnControlPlane
 class HelmReleaseIT {
   private static final String OWN = "weir-system";
   private static final String DATA = "data";

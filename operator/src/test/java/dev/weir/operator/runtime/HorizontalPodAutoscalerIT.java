@@ -21,17 +21,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A real HorizontalPodAutoscaler drives the scale subresource. It has nothing to measure here and
- * keeps the number within its bounds, which is enough to see who writes. Beside the other tests and
- * before them, since it mostly waits.
+ * keeps the number within its bounds, which is enough to see who writes.
  */
 @Tag("long")
-@Order(1)
 class HorizontalPodAutoscalerIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String NAME = "default";

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Many dashboards on a real API server; the web app keeps what it is given. */
-@OnControlPlane
 class ManyDashboardsIT {
   private static final int MANY =
       System.getProperty("weir.tests.excluded", "").equals("long") ? 100 : 1000;

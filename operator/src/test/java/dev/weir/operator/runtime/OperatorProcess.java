@@ -1,9 +1,9 @@
 package dev.weir.operator.runtime;
 
+import dev.weir.operator.TestingPorts;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,7 +31,7 @@ final class OperatorProcess implements AutoCloseable {
   OperatorProcess(
       ControlPlane controlPlane, String namespace, String pod, @Nullable WebhookConfig webhook)
       throws IOException {
-    port = freePort();
+    port = TestingPorts.findFree();
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -56,12 +56,6 @@ final class OperatorProcess implements AutoCloseable {
     }
     log = Path.of("target", pod + ".log");
     process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   /** The answer to a GET: status and body. */

@@ -8,6 +8,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.GoldenYaml;
+import dev.weir.operator.TestingPorts;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.install.InstallManifest;
@@ -34,8 +35,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,7 +50,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The rights that an installation gives the operator are enough for all that it does, and it uses
  * every one of them.
  */
-@OnControlPlane
 class PermissionsIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
@@ -104,7 +102,7 @@ class PermissionsIT {
             Set.of(namespace),
             1,
             true);
-    URI webhook = URI.create("https://127.0.0.1:" + freePort());
+    URI webhook = URI.create("https://127.0.0.1:" + TestingPorts.findFree());
     for (HasMetadata object : InstallManifest.of(settings)) {
       if (object instanceof ValidatingWebhookConfiguration configuration) {
         // No pod listens behind the Service that it names.
@@ -264,12 +262,6 @@ class PermissionsIT {
           assertThat(dashboard.getStatus()).isNotNull();
           assertThat(dashboard.getMetadata().getFinalizers()).containsExactly("weir.dev/content");
         });
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Afterwards the API server asks the operator. */

@@ -2,6 +2,7 @@ package dev.weir.operator.runtime;
 
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.meta.MetaNode;
+import dev.weir.operator.TestingPorts;
 import dev.weir.operator.part.Addresses.HostPort;
 import dev.weir.operator.part.WarehouseNames;
 import dev.weir.storage.folder.FolderObjectStore;
@@ -12,7 +13,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,16 +49,10 @@ final class TestingCatalog implements AutoCloseable {
     this.folder = folder;
     this.store = FolderObjectStore.open(folder.resolve("objects"));
     for (int i = 0; i < MEMBERS_MAX; i++) {
-      services.add(new HostPort("127.0.0.1", freePort()));
-      logs.add(new HostPort("127.0.0.1", freePort()));
+      services.add(new HostPort("127.0.0.1", TestingPorts.findFree()));
+      logs.add(new HostPort("127.0.0.1", TestingPorts.findFree()));
     }
     this.thread = Thread.ofPlatform().name("testing-catalog").start(this::run);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   TestingAddresses addresses() {

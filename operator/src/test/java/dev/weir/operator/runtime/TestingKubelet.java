@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +19,7 @@ public final class TestingKubelet implements AutoCloseable {
   private static final long PAUSE_MILLIS = 100;
 
   private final KubernetesClient client;
-  private final String namespace;
+  private final SharedIndexInformer<Pod> pods;
   private final Set<String> broken = ConcurrentHashMap.newKeySet();
   private final Map<String, String> addresses = new ConcurrentHashMap<>();
   private final AtomicInteger given = new AtomicInteger();
@@ -28,7 +29,7 @@ public final class TestingKubelet implements AutoCloseable {
   /** Begins at once. */
   public TestingKubelet(KubernetesClient client, String namespace) {
     this.client = client;
-    this.namespace = namespace;
+    this.pods = client.pods().inNamespace(namespace).inform();
     this.thread = Thread.ofVirtual().name("testing-kubelet").start(this::run);
   }
 
@@ -50,8 +51,8 @@ public final class TestingKubelet implements AutoCloseable {
   private void run() {
     while (!stopped) {
       try {
-        client.pods().inNamespace(namespace).list().getItems().forEach(this::tell);
         Thread.sleep(PAUSE_MILLIS);
+        pods.getStore().list().forEach(this::tell);
       } catch (KubernetesClientException e) {
         // a pod was gone or changed meanwhile; looked at again in a moment
       } catch (InterruptedException e) {
@@ -94,5 +95,6 @@ public final class TestingKubelet implements AutoCloseable {
     stopped = true;
     thread.interrupt();
     thread.join();
+    pods.close();
   }
 }

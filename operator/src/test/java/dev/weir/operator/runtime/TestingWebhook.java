@@ -3,6 +3,7 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.TestingPorts;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.install.InstallManifest;
 import dev.weir.operator.install.InstallSettings;
@@ -12,7 +13,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.util.Set;
 
@@ -30,10 +30,7 @@ public final class TestingWebhook implements AutoCloseable {
   public TestingWebhook(KubernetesClient client, String namespace) throws IOException {
     this.client = client;
     this.namespace = namespace;
-    int port;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      port = socket.getLocalPort();
-    }
+    int port = TestingPorts.findFree();
     config = new WebhookConfig("127.0.0.1", port, URI.create("https://127.0.0.1:" + port));
     ValidatingWebhookConfiguration shipped =
         InstallManifest.of(

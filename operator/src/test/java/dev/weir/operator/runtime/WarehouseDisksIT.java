@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The disks of a Warehouse while it changes, on a real API server with real controllers. */
-@OnControlPlane
 class WarehouseDisksIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";

@@ -12,6 +12,7 @@ import dev.weir.contracts.part.PartTls;
 import dev.weir.contracts.part.TlsFolder;
 import dev.weir.contracts.part.TlsIdentity;
 import dev.weir.meta.MetaNode;
+import dev.weir.operator.TestingPorts;
 import dev.weir.operator.runtime.Eventually;
 import dev.weir.storage.folder.FolderObjectStore;
 import io.grpc.ChannelCredentials;
@@ -22,7 +23,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -62,7 +62,7 @@ class PartTlsIT {
     store = FolderObjectStore.open(folder.resolve("objects"));
     peers = new ArrayList<>();
     for (int i = 0; i < MEMBERS; i++) {
-      peers.add(new MetaConfig.Peer("n" + i, "127.0.0.1", freePort()));
+      peers.add(new MetaConfig.Peer("n" + i, "127.0.0.1", TestingPorts.findFree()));
       mount(i, first, first);
     }
     for (int i = 0; i < MEMBERS; i++) {
@@ -75,12 +75,6 @@ class PartTlsIT {
     channels.forEach(ManagedChannel::shutdownNow);
     nodes.values().forEach(MetaNode::close);
     store.close();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   private void start(int node) {
