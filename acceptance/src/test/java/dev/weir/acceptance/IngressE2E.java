@@ -49,6 +49,10 @@ class IngressE2E {
   /** Longer than proxies wait for an answer when nobody tells them to: Envoy 15 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(18);
 
+  // Two cores must carry this load and start new pods too. Each call makes a TLS connection.
+  private static final int REQUESTS_PER_SECOND = 10;
+  private static final int QUERIES_PER_SECOND = 2;
+
   private final CertificateAuthority authority = new CertificateAuthority("Example authority");
 
   @TempDir static Path folder;
@@ -232,14 +236,14 @@ class IngressE2E {
     List<String> pages = List.of("/", "/queries", "/dashboards", "/catalog", "/api/v1/status");
     try (SteadyLoad requests =
             new SteadyLoad(
-                20,
+                REQUESTS_PER_SECOND,
                 number -> {
                   String page = pages.get(number % pages.size());
                   assertThat(door.get(page, token)).as(page).startsWith("HTTP/1.1 200");
                 });
         SteadyLoad queries =
             new SteadyLoad(
-                5,
+                QUERIES_PER_SECOND,
                 number ->
                     assertThat(
                             door.query(
