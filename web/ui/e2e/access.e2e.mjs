@@ -38,7 +38,11 @@ const EVERYTHING = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'bes
 /** Serious findings of axe by these of its rules, each with where it is. */
 async function findings(page, rules = EVERYTHING) {
   await page.evaluate(AXE);
-  const { violations } = await page.evaluate((runOnly) => window.axe.run(document, { runOnly }), rules);
+  // Without resultTypes, axe also works out a selector for every element that passes.
+  const { violations } = await page.evaluate(
+    (runOnly) => window.axe.run(document, { runOnly, resultTypes: ['violations'] }),
+    rules,
+  );
   return violations
     .filter((v) => v.impact === 'serious' || v.impact === 'critical')
     .flatMap((v) =>
