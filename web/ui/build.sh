@@ -29,8 +29,6 @@ hash_of() { # of the names and contents of files and folders
 # What vite needs is installed for a build; the test tools come only when tests run.
 install() { # all | build
   local level=$1 wanted stamp=node_modules/.weir-installed have
-  # Another process may be installing them: WEIR_UI_INSTALLING is its id.
-  while [ -n "${WEIR_UI_INSTALLING:-}" ] && kill -0 "$WEIR_UI_INSTALLING" 2>/dev/null; do sleep 1; done
   wanted="$(hash_of package-lock.json .npmrc)"
   have="$(cat "$stamp" 2>/dev/null || true)"
   if [ "$have" = "$wanted all" ] || [ "$have" = "$wanted $level" ]; then return; fi
