@@ -74,7 +74,7 @@
     <errorprone.options>-XepDisableAllWarnings</errorprone.options>
     <!-- What the JVMs of tests are started with: Arrow needs java.nio, and gRPC 1.79 breaks Flight's zero-copy reads. The second compiler
          would take two fifths of their processor time, and comes too late for most. With the default sizes a tenth of it went into collecting
-         garbage that was none. Huge pages (an option that only Linux knows) and unverified classes save another tenth; tests that start the
+         garbage that was none. Huge pages (an option that only Linux knows) and unverified classes save more; tests that start the
          packaged product run it with its own options, which verify. -->
     <weir.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -Xmn384m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=192m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --add-opens=java.base/java.nio=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Darrow.flight.enable_zero_copy_read=false</weir.jvm.args>
   </properties>
@@ -127,6 +127,7 @@
       </dependency>
 
       <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -18,6 +18,7 @@
     </dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>operator</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>operator</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>e2e</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -2,12 +2,11 @@ package dev.weir.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.process.Command;
 import dev.weir.e2e.cluster.release.LaptopArchive;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +84,8 @@ class InstallIT {
     Path resources = Files.createDirectory(temp.resolve("resources"));
     Files.writeString(resources.resolve("people.yaml"), RESOURCES);
     Files.writeString(resources.resolve("people.csv"), "id,name\n1,Ada\n2,Grace\n");
-    Command started = weir.and("up", "--detach", "--port", String.valueOf(freePort()));
+    Command started =
+        weir.and("up", "--detach", "--port", String.valueOf(TestingPorts.findFreeForWeir()));
     try {
       started.and("-f", resources.toString()).run("start Weir");
 
@@ -113,11 +113,5 @@ class InstallIT {
         .with("HOME", Files.createDirectory(temp.resolve("home")).toString())
         .with("JAVA_HOME", "/nowhere")
         .with("WEIR_AOT", "off");
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

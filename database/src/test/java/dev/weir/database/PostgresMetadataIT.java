@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.TestingPorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -62,11 +62,8 @@ class PostgresMetadataIT extends MetadataContractTest {
   }
 
   @Test
-  void shouldSayThatNobodyAnswers() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+  void shouldSayThatNobodyAnswers() {
+    int port = TestingPorts.findFree();
     assertThatThrownBy(() -> MetadataDatabase.open(config("postgres", port)))
         .isInstanceOfSatisfying(WeirException.class, e -> assertRefusal(e));
   }

@@ -2,9 +2,8 @@ package dev.weir.engine.outside;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.weir.contracts.testing.TestingPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -52,7 +51,7 @@ final class TestingMariaDb implements AutoCloseable {
         program != null && texts != null,
         "NOT TESTED: there is no MariaDB here (Debian: apt-get install mariadb-server-core)");
     Files.createDirectories(folder);
-    int port = freePort();
+    int port = TestingPorts.findFree();
     List<String> command =
         List.of(
             program.toString(),
@@ -112,12 +111,6 @@ final class TestingMariaDb implements AutoCloseable {
 
   private static String log(Path folder) throws IOException {
     return Files.readString(folder.resolveSibling("mariadb.log"));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   int port() {

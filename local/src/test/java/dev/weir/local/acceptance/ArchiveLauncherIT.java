@@ -2,6 +2,7 @@ package dev.weir.local.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingPorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ class ArchiveLauncherIT {
 
     try {
       // When it is started from elsewhere
-      String port = String.valueOf(RunningWeir.freePort());
+      String port = String.valueOf(TestingPorts.findFreeForWeir());
       String started = weir("up", "--detach", "--port", port, "-f", "examples/people");
 
       // Then

@@ -2,12 +2,11 @@ package dev.weir.local.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.local.folder.DataFolder;
 import dev.weir.local.folder.ProcessRecord;
 import dev.weir.local.server.TestingApi;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.util.concurrent.TimeUnit;
  * Closing it stops what it started.
  */
 final class RunningWeir implements AutoCloseable {
-  private static final int FLIGHT_PORT_DISTANCE = 10;
   private static final int COMMAND_SECONDS_MAX = 900;
 
   /** What a command printed, and how it ended. */
@@ -35,7 +33,7 @@ final class RunningWeir implements AutoCloseable {
   private RunningWeir(Path data, boolean trains) {
     this.data = data;
     this.trains = trains;
-    this.port = freePort();
+    this.port = TestingPorts.findFreeForWeir();
   }
 
   /** One that makes no start-up cache, and uses the one that is there. */
@@ -66,7 +64,7 @@ final class RunningWeir implements AutoCloseable {
   }
 
   int flightPort() {
-    return port + FLIGHT_PORT_DISTANCE;
+    return port + TestingPorts.FLIGHT_PORT_DISTANCE;
   }
 
   String token() {
@@ -160,21 +158,5 @@ final class RunningWeir implements AutoCloseable {
   @Override
   public void close() {
     run("down");
-  }
-
-  static int freePort() {
-    for (int attempt = 0; attempt < 50; attempt++) {
-      try (ServerSocket http = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-          ServerSocket flight =
-              new ServerSocket(
-                  http.getLocalPort() + FLIGHT_PORT_DISTANCE,
-                  1,
-                  InetAddress.getLoopbackAddress())) {
-        return http.getLocalPort();
-      } catch (IOException taken) {
-        // Another pair, then.
-      }
-    }
-    throw new AssertionError("no two free ports");
   }
 }

@@ -2,10 +2,9 @@ package dev.weir.local.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.local.resources.NpmFiles;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,7 +31,7 @@ final class TestingTrino implements AutoCloseable {
 
   static TestingTrino start(RunningWeir weir, Path folder) throws Exception {
     Path program = program(weir);
-    int port = freePort();
+    int port = TestingPorts.findFree();
     write(
         folder.resolve("config.properties"),
         "coordinator=true",
@@ -100,12 +99,6 @@ final class TestingTrino implements AutoCloseable {
 
   String url() {
     return "http://127.0.0.1:" + port;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static void write(Path file, String... lines) throws IOException {

@@ -16,6 +16,7 @@ import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.gateway.Demand;
 import dev.weir.engine.result.BatchSink;
@@ -25,7 +26,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -410,10 +410,7 @@ class ClusterLifeIT {
 
   /** A node that meta believes in, though nothing listens where it was. */
   private void dead(String id) throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      port = socket.getLocalPort();
-    }
+    int port = TestingPorts.findFree();
     var unused =
         cluster
             .meta()

@@ -1,11 +1,10 @@
 package dev.weir.local.cluster;
 
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.storage.s3.TestingS3Server;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ final class WebProcess implements AutoCloseable {
     write(folder, PodEnvironment.STORAGE_FOLDER, "secret-access-key", TestingS3Server.SECRET_KEY);
     write(folder, PodEnvironment.DATABASE_FOLDER, "username", "postgres");
     write(folder, PodEnvironment.DATABASE_FOLDER, "password", "postgres");
-    int port = freePort();
+    int port = TestingPorts.findFree();
     Path log = folder.resolve("log");
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -70,12 +69,6 @@ final class WebProcess implements AutoCloseable {
   private static void write(Path root, String folder, String name, String text) throws IOException {
     Path there = Files.createDirectories(root.resolve(folder.substring(1)));
     Files.writeString(there.resolve(name), text);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   String url() {

@@ -1,10 +1,9 @@
 package dev.weir.local.server;
 
+import dev.weir.contracts.testing.TestingPorts;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -30,7 +29,7 @@ public final class TestingProcess implements QuarkusTestResourceLifecycleManager
     try {
       data = Files.createTempDirectory("weir-process");
       // Both names of the port: the process asks itself at the port that it was configured with.
-      String port = String.valueOf(freePort());
+      String port = String.valueOf(TestingPorts.findFree());
       return Map.ofEntries(
           Map.entry("weir.data", data.toString()),
           Map.entry("weir.flight.port", "0"),
@@ -39,17 +38,12 @@ public final class TestingProcess implements QuarkusTestResourceLifecycleManager
           Map.entry("weir.live.sockets-max", String.valueOf(SOCKETS_MAX)),
           Map.entry("weir.live.sockets-of-user-max", String.valueOf(SOCKETS_OF_USER_MAX)),
           Map.entry("weir.live.ping-every", "1s"),
-          Map.entry("weir.mail.server", "smtp://127.0.0.1:" + freePort() + "?tls=none"),
+          Map.entry(
+              "weir.mail.server", "smtp://127.0.0.1:" + TestingPorts.findFree() + "?tls=none"),
           Map.entry("weir.mail.from", "weir@example.com"),
           Map.entry("weir.webhook.allow", "127.0.0.1"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

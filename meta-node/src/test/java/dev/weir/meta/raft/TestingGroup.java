@@ -5,20 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.TestingPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -30,14 +26,6 @@ public final class TestingGroup implements AutoCloseable {
   public static final int NODES = 3;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-  /**
-   * Below those that the system gives to outgoing connections: one of them could take the port of a
-   * node that is down, and it would not start again.
-   */
-  private static final int PORT_MIN = 15_000;
-
-  private static final int PORT_MAX = 30_000;
 
   private final Path folder;
   private final List<MetaConfig.Peer> peers;
@@ -94,36 +82,10 @@ public final class TestingGroup implements AutoCloseable {
     return List.copyOf(peers.subList(0, count));
   }
 
-  /** Ports that were free a moment ago, all different. */
   private static List<MetaConfig.Peer> peers(int size) {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      for (int i = 0; i < size; i++) {
-        sockets.add(openSocket());
-      }
-      List<MetaConfig.Peer> peers =
-          IntStream.range(0, size)
-              .mapToObj(
-                  i -> new MetaConfig.Peer("n" + i, "127.0.0.1", sockets.get(i).getLocalPort()))
-              .toList();
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
-      return peers;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static ServerSocket openSocket() throws IOException {
-    while (true) {
-      int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
-      try {
-        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-      } catch (BindException taken) {
-        // The next one, then.
-      }
-    }
+    return IntStream.range(0, size)
+        .mapToObj(i -> new MetaConfig.Peer("n" + i, "127.0.0.1", TestingPorts.findFree()))
+        .toList();
   }
 
   private MetaConfig config(int node) {

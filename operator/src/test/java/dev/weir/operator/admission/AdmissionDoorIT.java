@@ -3,7 +3,7 @@ package dev.weir.operator.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.operator.TestingPorts;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.operator.metrics.OperatorMetrics;
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;

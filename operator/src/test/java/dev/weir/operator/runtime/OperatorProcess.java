@@ -1,6 +1,6 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.operator.TestingPorts;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import java.io.IOException;

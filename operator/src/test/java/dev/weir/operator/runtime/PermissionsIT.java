@@ -2,13 +2,13 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterStatus;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.GoldenYaml;
-import dev.weir.operator.TestingPorts;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.install.InstallManifest;

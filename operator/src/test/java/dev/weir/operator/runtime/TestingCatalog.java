@@ -1,8 +1,8 @@
 package dev.weir.operator.runtime;
 
 import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.meta.MetaNode;
-import dev.weir.operator.TestingPorts;
 import dev.weir.operator.part.Addresses.HostPort;
 import dev.weir.operator.part.WarehouseNames;
 import dev.weir.storage.folder.FolderObjectStore;

@@ -2,8 +2,8 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.TestingPorts;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.install.InstallManifest;
 import dev.weir.operator.install.InstallSettings;

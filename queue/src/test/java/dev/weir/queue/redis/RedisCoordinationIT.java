@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Coordination;
@@ -165,7 +166,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
     // Given
     Path own = Files.createDirectories(folder.resolve("tls"));
     Path certificate = makeCertificate(own);
-    int port = TestingRedis.freePort();
+    int port = TestingPorts.findFree();
     try (TestingRedis secure =
         TestingRedis.start(
             own,

@@ -1,12 +1,12 @@
 package dev.weir.queue.redis;
 
 import dev.weir.contracts.config.RedisConfig;
+import dev.weir.contracts.testing.TestingPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class TestingRedis implements AutoCloseable {
    */
   public static TestingRedis start(Path folder, String... settings)
       throws IOException, InterruptedException {
-    int port = freePort();
+    int port = TestingPorts.findFree();
     List<String> command = new ArrayList<>();
     command.add(ExecutableProvider.newJarResourceProvider(folder.toFile()).get().getPath());
     command.addAll(List.of("--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", ""));
@@ -42,12 +42,6 @@ public final class TestingRedis implements AutoCloseable {
     command.addAll(List.of("--dir", folder.toString()));
     command.addAll(List.of(settings));
     return new TestingRedis(command, port);
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Starts it again and waits until it has read its files. */

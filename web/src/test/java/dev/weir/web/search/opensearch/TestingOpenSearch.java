@@ -3,9 +3,8 @@ package dev.weir.web.search.opensearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.SearchConfig;
+import dev.weir.contracts.testing.TestingPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -53,15 +52,9 @@ final class TestingOpenSearch implements AutoCloseable {
             .waitFor();
     assertThat(resolved).as("Maven says%n%s", Files.readString(log)).isZero();
     TestingOpenSearch server =
-        new TestingOpenSearch(folder, Files.readString(classPath), freePort());
+        new TestingOpenSearch(folder, Files.readString(classPath), TestingPorts.findFree());
     server.start();
     return server;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Starts it, or starts it again, and waits until it answers. */

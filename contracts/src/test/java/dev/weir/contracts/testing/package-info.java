@@ -1,0 +1,2 @@
+/** Helpers for the tests of every module. */
+package dev.weir.contracts.testing;
