@@ -27,23 +27,11 @@ final class RunningWeir implements AutoCloseable {
 
   private final Path root = repositoryRoot();
   private final Path data;
-  private final boolean trains;
-  private final int port;
+  private final int port = TestingPorts.findFreeForWeir();
 
-  private RunningWeir(Path data, boolean trains) {
-    this.data = data;
-    this.trains = trains;
-    this.port = TestingPorts.findFreeForWeir();
-  }
-
-  /** One that makes no start-up cache, and uses the one that is there. */
+  /** It makes no start-up cache, but uses one that exists. */
   RunningWeir(Path data) {
-    this(data, false);
-  }
-
-  /** One that makes the start-up cache in the background when there is none, as a person has it. */
-  static RunningWeir thatTrains(Path data) {
-    return new RunningWeir(data, true);
+    this.data = data;
   }
 
   /** The repository's root, from whichever module the tests run in. */
@@ -112,7 +100,7 @@ final class RunningWeir implements AutoCloseable {
       Path err = Files.createTempFile("weir-err", ".txt");
       ProcessBuilder builder = new ProcessBuilder(command).directory(root.toFile());
       builder.environment().put("WEIR_NO_BUILD", "1");
-      builder.environment().put("WEIR_AOT", trains ? "" : "off");
+      builder.environment().put("WEIR_AOT", "off");
       builder.environment().put("WEIR_DATA", data.toString());
       builder.environment().put("WEIR_PORT", String.valueOf(port));
       builder.environment().put("WEIR_URL", url());
