@@ -25,8 +25,9 @@ let skipped = 0;
 for (const file of reports) {
   // Of what a test printed or threw, the first line says enough.
   const xml = readFileSync(file, "utf8").replace(/<!\[CDATA\[([^]*?)\]\]>/g, (_, plain) => asXml(plain.split("\n")[0]));
-  const suite = /<testsuite\s[^>]*>/.exec(xml)[0];
-  classes.push({ name: attribute(suite, "name"), seconds: Number(attribute(suite, "time").replaceAll(",", "")) });
+  for (const [suite] of xml.matchAll(/<testsuite\s[^>]*>/g)) {
+    classes.push({ name: attribute(suite, "name"), seconds: Number(attribute(suite, "time").replaceAll(",", "")) });
+  }
   for (const [, tag, body] of xml.matchAll(/<testcase(\s[^>]*?)(?:\/>|>([^]*?)<\/testcase>)/g)) {
     const name = `${attribute(tag, "classname")}.${attribute(tag, "name")}`;
     const problem = /<(failure|error)(\s[^>]*)?>/.exec(body ?? "");

@@ -3,7 +3,7 @@
 #   build.sh build DIR   the finished app into DIR
 #   build.sh pictures DIR  the chart code as one script for programs without a browser, and its fonts, into DIR
 #   build.sh notebook DIR  what reads and writes notebooks together, as one script for the server, into DIR
-#   build.sh test        checks and unit tests
+#   build.sh test        checks and unit tests; with IGNORE_TEST_FAILURES=true a failed test is only reported
 #   build.sh install     only the packages, test tools included
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -92,14 +92,18 @@ notebook() {
 }
 
 run_tests() {
-  local inputs stamp=node_modules/.weir-tested
+  local inputs stamp=node_modules/.weir-tested report=../target/surefire-reports/TEST-ui.xml
   inputs="$(hash_of src public scripts e2e index.html vite.config.ts tsconfig.json biome.json package.json package-lock.json ../../docs/reference/openapi.json)"
   [ "$(cat "$stamp" 2>/dev/null || true)" != "$inputs" ] || return 0
   require_node
   install all
   npm run --silent check
-  npm test --silent
-  printf '%s' "$inputs" >"$stamp"
+  rm -f "$report"
+  if npm test --silent -- --reporter=default --reporter=junit --outputFile.junit="$report"; then
+    printf '%s' "$inputs" >"$stamp"
+  else # A failure that the report does not show always fails the build.
+    [ "${IGNORE_TEST_FAILURES:-}" = true ] && grep -qs '<failure' "$report"
+  fi
 }
 
 case "${1:-}" in
