@@ -1,11 +1,16 @@
 package dev.weir.e2e.cluster.local;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Where the parts of a control plane listen.
@@ -26,6 +31,12 @@ record ControlPlaneEndpoints(
     int etcdPeerPort,
     int controllerManagerPort,
     int schedulerPort) {
+  private static final int PORT_MIN = 11_000;
+  private static final int PORT_MAX = 30_000;
+  private static final int ATTEMPTS_MAX = 100;
+
+  /** Keeps the sockets from the garbage collector, which would close them. */
+  private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
   /** In a network namespace of its own, where every port is free. */
   static ControlPlaneEndpoints inNamespace() {
@@ -52,19 +63,26 @@ record ControlPlaneEndpoints(
         ports.get(4));
   }
 
-  /** Different ports of loopback that nobody listens on at this moment. */
+  /**
+   * Different free ports of loopback. Building the programs that listen on them can take minutes.
+   * So the ports lie below the range from which Linux picks ports for other sockets, and a UDP
+   * socket with the same number reserves each against other clusters and tests until this JVM ends.
+   */
   static List<Integer> freePorts(int count) {
-    List<ServerSocket> held = new ArrayList<>();
-    try {
-      for (int i = 0; i < count; i++) {
-        held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      return held.stream().map(ServerSocket::getLocalPort).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } finally {
-      held.forEach(ControlPlaneEndpoints::close);
+    List<Integer> ports =
+        ThreadLocalRandom.current()
+            .ints(ATTEMPTS_MAX, PORT_MIN, PORT_MAX)
+            .filter(ControlPlaneEndpoints::reserve)
+            .limit(count)
+            .boxed()
+            .toList();
+    if (ports.size() < count) {
+      throw new WeirException(
+          ErrorCode.PORT_IN_USE,
+          "too few ports from " + PORT_MIN + " to " + PORT_MAX + " are free",
+          "Stop programs that listen there and try again.");
     }
+    return ports;
   }
 
   boolean onLoopback() {
@@ -83,9 +101,13 @@ record ControlPlaneEndpoints(
     return "http://" + ClusterLayout.LOOPBACK + ":" + etcdPeerPort;
   }
 
-  private static void close(ServerSocket socket) {
+  private static synchronized boolean reserve(int port) {
     try {
-      socket.close();
+      RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      return true;
+    } catch (BindException taken) {
+      return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -40,7 +40,10 @@ class ControlPlaneTest {
 
   @Test
   void shouldFindDifferentFreePorts() {
-    assertThat(ControlPlaneEndpoints.freePorts(5)).doesNotHaveDuplicates().hasSize(5);
+    assertThat(ControlPlaneEndpoints.freePorts(5))
+        .doesNotHaveDuplicates()
+        .hasSize(5)
+        .allMatch(port -> port < 32_768, "is below the ports that Linux picks");
   }
 
   private ControlPlane controlPlane(ControlPlaneEndpoints endpoints) {
