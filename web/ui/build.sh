@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds and tests the web app; does nothing when its inputs have not changed.
+# Builds and tests the web app. A build does nothing when its inputs have not changed; the tests always run.
 #   build.sh build DIR   the finished app into DIR
 #   build.sh pictures DIR  the chart code as one script for programs without a browser, and its fonts, into DIR
 #   build.sh notebook DIR  what reads and writes notebooks together, as one script for the server, into DIR
@@ -92,16 +92,13 @@ notebook() {
 }
 
 run_tests() {
-  local inputs stamp=node_modules/.weir-tested report=../target/surefire-reports/TEST-ui.xml
-  inputs="$(hash_of src public scripts e2e index.html vite.config.ts tsconfig.json biome.json package.json package-lock.json ../../docs/reference/openapi.json)"
-  [ "$(cat "$stamp" 2>/dev/null || true)" != "$inputs" ] || return 0
+  local report=../target/surefire-reports/TEST-ui.xml
   require_node
   install all
   npm run --silent check
   rm -f "$report"
-  if npm test --silent -- --reporter=default --reporter=junit --outputFile.junit="$report"; then
-    printf '%s' "$inputs" >"$stamp"
-  else # A failure that the report does not show always fails the build.
+  if ! npm test --silent -- --reporter=default --reporter=junit --outputFile.junit="$report"; then
+    # A failure that the report does not show always fails the build.
     [ "${IGNORE_TEST_FAILURES:-}" = true ] && grep -qs '<failure' "$report"
   fi
 }
