@@ -26,7 +26,7 @@ final class Suggestions {
   }
 
   private static String typed(String words, CommandLine command) {
-    StringBuilder typed = new StringBuilder(quoted(System.getProperty("weir.launcher", "./weir")));
+    StringBuilder typed = new StringBuilder(launcher());
     CommandLine suggested = command.getCommandSpec().root().commandLine();
     String rest = words;
     while (!rest.isEmpty()) {
@@ -48,6 +48,11 @@ final class Suggestions {
       }
     }
     return typed + rest;
+  }
+
+  private static String launcher() {
+    String plugin = KubectlPlugin.command();
+    return plugin != null ? plugin : quoted(System.getProperty("weir.launcher", "./weir"));
   }
 
   private static String quoted(String value) {

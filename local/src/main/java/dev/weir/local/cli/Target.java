@@ -16,6 +16,11 @@ final class Target extends Place {
 
   /** A client for it. Fails with UNAVAILABLE when nothing runs there. */
   ApiClient client() {
+    String tunnel = KubectlPlugin.url();
+    if (tunnel != null) {
+      return new ApiClient(
+          tunnel, environmentToken(), "See whether the Warehouse is ready: ./weir status");
+    }
     if (url != null) {
       if (!url.matches("https?://[^/\\s]+\\S*")) {
         throw new WeirException(
@@ -23,17 +28,21 @@ final class Target extends Place {
             "'" + url + "' is not the address of a Weir.",
             "Write it like --url http://127.0.0.1:7400");
       }
-      String token = System.getenv("WEIR_TOKEN");
-      if (token == null || token.isBlank()) {
-        throw new WeirException(
-            ErrorCode.UNAUTHENTICATED,
-            "--url needs a token.",
-            "Set the variable WEIR_TOKEN to a token of the Weir at that address.");
-      }
       return new ApiClient(
-          url.replaceAll("/+$", ""), token.strip(), "Check the address after --url.");
+          url.replaceAll("/+$", ""), environmentToken(), "Check the address after --url.");
     }
     return new ApiClient(process().url(), token());
+  }
+
+  private static String environmentToken() {
+    String token = System.getenv("WEIR_TOKEN");
+    if (token == null || token.isBlank()) {
+      throw new WeirException(
+          ErrorCode.UNAUTHENTICATED,
+          "--url needs a token.",
+          "Set the variable WEIR_TOKEN to a token of the Weir at that address.");
+    }
+    return token.strip();
   }
 
   ProcessRecord process() {

@@ -96,7 +96,11 @@ class KubectlWeirIT {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "frobnicate | 2 | Commands are status, logs, suspend, resume, sql, explain and lineage",
+        "frobnicate | 2 | Commands are status, logs, suspend, resume, sql, explain, lineage, load",
+        "apply -f x.yaml | 2 | In a cluster: kubectl apply -f PATH",
+        "get tables | 2 | In a cluster: kubectl get weir",
+        "backup | 2 | docs/install.md",
+        "jobs ls --url http://127.0.0.1:1 | 2 | --url does not apply to a cluster",
         "status lake | 2 | Name the Warehouse with --warehouse",
         "logs everything | 2 | Parts are meta, gateway, web, worker, compute",
         "suspend one two | 2 | one ComputeCluster at a time",
