@@ -29,6 +29,19 @@ final class NativeLibraries {
    */
   private static final Pattern ELSEWHERE = Pattern.compile("(?i).*(musl|android|freebsd|sunos).*");
 
+  /**
+   * Architectures as library paths name them. Only a library that names another architecture is
+   * removed, so an unknown spelling costs space instead of breaking a feature.
+   */
+  private static final String X86_NAMES = "x86_64|amd64|x64";
+
+  private static final String ARM_NAMES = "aarch_?64|arm64";
+  private static final String OTHER_NAMES =
+      "x86(?!_64)|i[36]86|arm(v\\d+)?|ppc(64(le)?)?|s390x|riscv64|loongarch64";
+
+  /** Identifies these rules in the hash of a cached layer. */
+  static final String RULES = String.join(" ", X86_NAMES, ARM_NAMES, OTHER_NAMES);
+
   /** Names in the jar, and those by which a JVM looks for them. */
   private record Library(String carried, String loaded) {}
 
@@ -42,7 +55,7 @@ final class NativeLibraries {
           new Library("librocksdbjni-linux-aarch64.so", "librocksdbjni.so"));
 
   private final List<Library> libraries;
-  private final Pattern own;
+  private final Pattern foreign;
   private final int level;
 
   /**
@@ -53,7 +66,8 @@ final class NativeLibraries {
   NativeLibraries(String architecture, int level) {
     boolean arm = architecture.equals("aarch64");
     this.libraries = arm ? ARM : X86;
-    this.own = Pattern.compile(arm ? ".*[/_-]aarch_?64[/.].*" : ".*[/_-](x86_64|amd64)[/.].*");
+    this.foreign =
+        Pattern.compile(".*[/_-](" + (arm ? X86_NAMES : ARM_NAMES) + "|" + OTHER_NAMES + ")[/.].*");
     this.level = level;
   }
 
@@ -95,7 +109,9 @@ final class NativeLibraries {
 
   private boolean isLeftOut(String name) {
     boolean usable =
-        name.endsWith(".so") && own.matcher(name).matches() && !ELSEWHERE.matcher(name).matches();
+        name.endsWith(".so")
+            && !foreign.matcher(name).matches()
+            && !ELSEWHERE.matcher(name).matches();
     return UNPACKED.matcher(name).matches() || (NATIVE.matcher(name).matches() && !usable);
   }
 

@@ -154,7 +154,7 @@ public final class WeirImages {
         Layer.require(
             binaries.cache(),
             module + "-libraries",
-            new InputHash().add(NATIVE).addFolder(libraries),
+            new InputHash().add(NATIVE).add(NativeLibraries.RULES).addFolder(libraries),
             writer ->
                 new NativeLibraries(System.getProperty("os.arch"), -1)
                     .write(libraries, writer, APP + "/lib", NATIVE));

@@ -78,6 +78,22 @@ class NativeLibrariesTest {
         .isEqualTo("META-INF/native/libnetty_linux_aarch_64.so snappy/Linux/aarch64/libsnappy.so ");
   }
 
+  @Test
+  void shouldKeepALibraryUnlessItNamesAnotherPlatform() throws Exception {
+    Path jars = Files.createDirectories(folder.resolve("lib"));
+    zip(
+        jars.resolve("script.jar"),
+        "jni/linux_x64/libscript.so",
+        "jni/linux_aarch64/libscript.so",
+        "jni/linux/x86/libscript.so",
+        "jni/linux-ppc64le/libscript.so",
+        "jni/linux_em64t/libscript.so",
+        "jni/windows_x64/libscript.dll");
+
+    assertThat(names(write(jars, "amd64").get("app/lib/script.jar")))
+        .isEqualTo("jni/linux_x64/libscript.so jni/linux_em64t/libscript.so ");
+  }
+
   private Map<String, byte[]> write(Path jars, String architecture) throws IOException {
     Path tar = folder.resolve("layer.tar");
     String unused =
