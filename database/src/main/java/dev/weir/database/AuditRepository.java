@@ -75,7 +75,7 @@ public final class AuditRepository {
               entry.tenant(),
               entry.epochMillis() - KEPT_MILLIS);
           int inserted =
-              Statements.update(
+              Statements.updateLog(
                   connection,
                   "INSERT INTO audit_log"
                       + " (id, tenant, logged_at, principal, action, object, outcome)"

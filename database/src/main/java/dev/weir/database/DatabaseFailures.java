@@ -31,6 +31,20 @@ final class DatabaseFailures {
       return new WeirException(
           ErrorCode.ALREADY_EXISTS, "There is such an object already.", null, failure);
     }
+    if (failure.getSQLState() != null && failure.getSQLState().startsWith("22")) {
+      // A data exception: repeating the statement cannot help. H2's message contains the value.
+      return new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The metadata database cannot store a value: "
+              + (failure.getSQLState().equals("22001")
+                  ? "it is too long"
+                  : "it is not valid for its column")
+              + " (SQL state "
+              + failure.getSQLState()
+              + ").",
+          "Shorten or correct the value and try again.",
+          failure);
+    }
     return switch (failure.getErrorCode()) {
       case H2_ALREADY_OPEN ->
           new WeirException(
@@ -48,8 +62,8 @@ final class DatabaseFailures {
       default ->
           new WeirException(
               ErrorCode.UNAVAILABLE,
-              "The metadata database did not answer: " + failure.getMessage(),
-              "Try again. If it stays so, look at the log.",
+              "The metadata database is unavailable: " + failure.getMessage(),
+              "Try again. Weir reconnects by itself; if the error persists, check the database server.",
               failure);
     };
   }

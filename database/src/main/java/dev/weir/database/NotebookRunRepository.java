@@ -48,7 +48,7 @@ public final class NotebookRunRepository {
 
   /** Keeps a run instead of the one before. */
   public void put(NotebookRun run) {
-    String failure = run.failure();
+    String failure = run.failure() == null ? null : Statements.replaceNul(run.failure());
     database.put(
         "UPDATE notebook_run SET job = ?, owner = ?, state = ?, started_at = ?, ended_at = ?,"
             + " failure = ?, document = ?"

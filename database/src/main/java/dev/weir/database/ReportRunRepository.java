@@ -45,7 +45,7 @@ public final class ReportRunRepository {
   /** Keeps a run, instead of what an earlier attempt at the same job has left. */
   public void put(ReportRun run) {
     Boolean alerting = run.alerting();
-    String message = run.message();
+    String message = Statements.replaceNul(run.message());
     database.put(
         "UPDATE report_run SET state = ?, started_at = ?, ended_at = ?, alerting = ?, sent = ?,"
             + " message = ?"

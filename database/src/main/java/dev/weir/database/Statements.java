@@ -1,17 +1,23 @@
 package dev.weir.database;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The ways in which repositories use a prepared statement. Values only ever go in by place. */
 public final class Statements {
+  private static final char NUL = 0;
+  private static final char REPLACEMENT = 0xFFFD;
+
   private Statements() {}
 
   /** Makes a value of the current row. */
@@ -28,6 +34,25 @@ public final class Statements {
       bind(statement, values);
       return statement.executeUpdate();
     }
+  }
+
+  /**
+   * As {@link #update}, for a log: U+0000 in a string is replaced instead of refused, because one
+   * entry must not block those after it.
+   */
+  public static int updateLog(Connection connection, String sql, @Nullable Object... values)
+      throws SQLException {
+    return update(
+        connection,
+        sql,
+        Arrays.stream(values)
+            .map(value -> value instanceof String text ? replaceNul(text) : value)
+            .toArray());
+  }
+
+  /** Replaces U+0000, which PostgreSQL cannot store, with U+FFFD. The length stays the same. */
+  public static String replaceNul(String text) {
+    return text.replace(NUL, REPLACEMENT);
   }
 
   /** Every row, in the order of the statement. */
@@ -101,6 +126,15 @@ public final class Statements {
   private static void bind(PreparedStatement statement, @Nullable Object... values)
       throws SQLException {
     for (int i = 0; i < values.length; i++) {
+      // Also on H2, so that content from standalone mode can be applied to a cluster.
+      if (values[i] instanceof String text && text.indexOf(NUL) >= 0) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            "A value contains the character U+0000 (NUL) at position "
+                + (text.indexOf(NUL) + 1)
+                + ", which the metadata database cannot store.",
+            "Remove the character and try again. In SQL, write chr(0) instead.");
+      }
       statement.setObject(i + 1, values[i]);
     }
   }

@@ -127,7 +127,8 @@ public final class TableUseRepository {
     // In the same order on every web server: two that lock the same rows must not wait for each
     // other.
     Map<Reader, Count> counts = new TreeMap<>(Comparator.comparing(Reader::toString));
-    for (TableUse use : uses) {
+    for (TableUse logged : uses) {
+      TableUse use = StorableUses.of(logged);
       DerivationRepository.keep(connection, use);
       String object = objectOf(use.origin());
       for (String relation : use.reads()) {

@@ -223,6 +223,61 @@ abstract class MetadataContractTest {
         .containsExactly("s.v");
   }
 
+  @Test
+  void shouldRefuseNulInUserContent() {
+    StoredTab tab = new StoredTab("t1", "Tab", "SELECT '\0'", null, 1);
+
+    assertThatThrownBy(() -> new ConsoleRepository(database).putTab(ADA, tab))
+        .isInstanceOfSatisfying(
+            WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST))
+        .hasMessageContaining("U+0000 (NUL) at position 9");
+  }
+
+  @Test
+  void shouldRefuseAValueThatIsTooLongAsABadRequest() {
+    StoredTab tab = new StoredTab("t1", "x".repeat(5_000), "SELECT 1", null, 1);
+
+    assertThatThrownBy(() -> new ConsoleRepository(database).putTab(ADA, tab))
+        .isInstanceOfSatisfying(
+            WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST))
+        .hasMessageContaining("too long");
+  }
+
+  @Test
+  void shouldReplaceNulInLogs() {
+    // Given
+    Origin origin = new Origin(Origin.Kind.DASHBOARD, "\0".repeat(600), null);
+    Derivation made =
+        made("s.b", true, "s.\0", Map.of("x", List.of(new SourceColumn("s.\0", "p"))));
+    TableUse use =
+        new TableUse(
+            1,
+            "default",
+            "ada",
+            origin,
+            "SELECT '\0'",
+            1_000,
+            List.of("s.\0"),
+            List.of(made),
+            List.of());
+    TableUseRepository uses = new TableUseRepository(database);
+    AuditRepository audit = new AuditRepository(database);
+
+    // When
+    uses.add(new TableUseLog("log", List.of(use)), 0);
+    audit.insert(new AuditEntry("default", 1_000, "ada", "query", "a\0b", "ok"));
+
+    // Then
+    assertThat(uses.findKnown()).containsEntry("log", 1L);
+    assertThat(new DerivationRepository(database).listSources("default", List.of("s.b"), 10))
+        .containsExactly(
+            new StoredDerivation(
+                "s.b", "s.�", Map.of("x", List.of("p")), "SELECT '�'", "ada", 1_000));
+    assertThat(audit.list("default", new AuditRepository.Page(null, null, 1)))
+        .extracting(kept -> kept.entry().object())
+        .containsExactly("a�b");
+  }
+
   private static Derivation made(
       String target, boolean replaced, String source, Map<String, List<SourceColumn>> columns) {
     return new Derivation(target, replaced, null, List.of(source), columns);

@@ -1,0 +1,64 @@
+package dev.weir.database;
+
+import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.SourceColumn;
+import dev.weir.contracts.query.TableUse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Makes a table use fit its columns. Uses are stored in order, so one that the database refuses
+ * would block all later ones. Pure.
+ */
+final class StorableUses {
+  private static final int ORIGIN_NAME_MAX = 510;
+
+  private StorableUses() {}
+
+  static TableUse of(TableUse use) {
+    String name = use.origin().name();
+    return new TableUse(
+        use.number(),
+        use.tenant(),
+        Statements.replaceNul(use.principal()),
+        new Origin(
+            use.origin().kind(),
+            name == null
+                ? null
+                : Statements.replaceNul(
+                    name.substring(0, Math.min(name.length(), ORIGIN_NAME_MAX))),
+            use.origin().part()),
+        Statements.replaceNul(use.sql()),
+        use.endedEpochMillis(),
+        use.reads().stream().map(Statements::replaceNul).toList(),
+        use.made().stream().map(StorableUses::of).toList(),
+        use.views().stream().map(StorableUses::of).toList());
+  }
+
+  private static Derivation of(Derivation derivation) {
+    return new Derivation(
+        Statements.replaceNul(derivation.target()),
+        derivation.replaced(),
+        derivation.renamedFrom() == null ? null : Statements.replaceNul(derivation.renamedFrom()),
+        derivation.sources().stream().map(Statements::replaceNul).toList(),
+        derivation.columns() == null ? null : of(derivation.columns()));
+  }
+
+  /** Column names are stored as JSON, which escapes U+0000; table names must match the sources. */
+  private static Map<String, List<SourceColumn>> of(Map<String, List<SourceColumn>> columns) {
+    Map<String, List<SourceColumn>> storable = new HashMap<>();
+    columns.forEach(
+        (column, sources) ->
+            storable.put(
+                column,
+                sources.stream()
+                    .map(
+                        source ->
+                            new SourceColumn(
+                                Statements.replaceNul(source.table()), source.column()))
+                    .toList()));
+    return storable;
+  }
+}
