@@ -66,6 +66,7 @@
     <allow pkg="dev.weir.database"/>
     <allow pkg="io.agroal"/>
     <allow pkg="org.flywaydb"/>
+    <allow pkg="org.postgresql"/>
   </subpackage>
 
   <subpackage name="queue">

@@ -4,6 +4,8 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.AgroalDataSourceListener;
+import io.agroal.api.configuration.AgroalConnectionPoolConfiguration.ConnectionValidator;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.api.security.NamePrincipal;
 import io.agroal.api.security.SimplePassword;
@@ -12,6 +14,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -24,13 +27,22 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataDatabase implements AutoCloseable {
   private static final String MIGRATIONS = "classpath:dev/weir/database/migration";
   private static final Duration CONNECTION_WAIT_MAX = Duration.ofSeconds(30);
+  private static final int VALIDATION_TIMEOUT_SECONDS = 5;
 
   private final AgroalDataSource dataSource;
   private final DatabaseKind kind;
+  private final @Nullable PostgresMonitor monitor;
+  private final boolean proxied;
 
-  private MetadataDatabase(AgroalDataSource dataSource, DatabaseKind kind) {
+  private MetadataDatabase(
+      AgroalDataSource dataSource,
+      DatabaseKind kind,
+      @Nullable PostgresMonitor monitor,
+      boolean proxied) {
     this.dataSource = dataSource;
     this.kind = kind;
+    this.monitor = monitor;
+    this.proxied = proxied;
   }
 
   /** Work on a connection; what it throws rolls it back. */
@@ -48,31 +60,84 @@ public final class MetadataDatabase implements AutoCloseable {
    */
   public static MetadataDatabase open(DatabaseConfig config) {
     DatabaseKind kind = DatabaseKind.of(config.url());
-    AgroalDataSource dataSource = pool(config, kind);
     try {
-      migrate(dataSource, kind);
-      return new MetadataDatabase(dataSource, kind);
-    } catch (RuntimeException e) {
-      dataSource.close();
-      throw e;
+      if (kind != DatabaseKind.POSTGRESQL) {
+        Map<String, String> trust =
+            config.authorities() == null ? Map.of() : kind.believing(config.authorities());
+        return new MetadataDatabase(migrated(pool(config, kind, trust), kind), kind, null, false);
+      }
+      PostgresConnections connections = PostgresConnections.discover(config);
+      PostgresMonitor monitor = new PostgresMonitor(connections);
+      // A migration of a large table may run for longer than the socket timeout.
+      Map<String, String> untimed = new HashMap<>(connections.properties());
+      untimed.remove("socketTimeout");
+      migrated(pool(config, kind, untimed), kind).close();
+      AgroalDataSource dataSource = pool(config, kind, connections.properties(), monitor);
+      monitor.start();
+      return new MetadataDatabase(dataSource, kind, monitor, connections.isProxied());
+    } catch (SQLException e) {
+      throw DatabaseFailures.toWeir(e);
     }
   }
 
   /** Runs {@code work} in a transaction and commits it. */
   public <T> T transact(Work<T> work) {
-    try (Connection connection = dataSource.getConnection()) {
+    try (Connection connection = connect()) {
       connection.setAutoCommit(false);
       try {
         T result = work.run(connection);
         connection.commit();
         return result;
       } catch (SQLException | RuntimeException e) {
-        connection.rollback();
+        rollBack(connection, e);
         throw e;
       }
     } catch (SQLException e) {
       throw DatabaseFailures.toWeir(e);
     }
+  }
+
+  /** On a lost connection the rollback fails too, which must not hide the cause. */
+  private static void rollBack(Connection connection, Exception cause) {
+    try {
+      connection.rollback();
+    } catch (SQLException e) {
+      cause.addSuppressed(e);
+    }
+  }
+
+  /**
+   * Checks the result of the last background probe of the server. Does not block, even when the
+   * pool is exhausted. The embedded database is always available.
+   *
+   * @throws WeirException UNAVAILABLE, with the cause
+   */
+  public void requireAvailable() {
+    try {
+      if (monitor != null) {
+        monitor.requireAvailable();
+      }
+    } catch (SQLException e) {
+      throw DatabaseFailures.toWeir(e);
+    }
+  }
+
+  /**
+   * The readiness check. It never waits for a PostgreSQL server or for its pool.
+   *
+   * @return the name of the database product
+   * @throws WeirException if the database cannot be used
+   */
+  public String checkReady() {
+    requireAvailable();
+    return kind == DatabaseKind.POSTGRESQL
+        ? "PostgreSQL"
+        : transact(connection -> connection.getMetaData().getDatabaseProductName());
+  }
+
+  /** Whether a pooler such as PgBouncer is in between, so that session state cannot be used. */
+  public boolean isProxied() {
+    return proxied;
   }
 
   /**
@@ -102,6 +167,9 @@ public final class MetadataDatabase implements AutoCloseable {
 
   /** A connection that commits each statement, to be kept; the caller closes it. */
   public Connection connect() throws SQLException {
+    if (monitor != null) {
+      monitor.requireAvailable();
+    }
     return dataSource.getConnection();
   }
 
@@ -130,25 +198,35 @@ public final class MetadataDatabase implements AutoCloseable {
 
   @Override
   public void close() {
+    if (monitor != null) {
+      monitor.close();
+    }
     dataSource.close();
   }
 
-  private static AgroalDataSource pool(DatabaseConfig config, DatabaseKind kind) {
-    Map<String, String> trust =
-        config.authorities() == null ? Map.of() : kind.believing(config.authorities());
+  private static AgroalDataSource pool(
+      DatabaseConfig config,
+      DatabaseKind kind,
+      Map<String, String> properties,
+      AgroalDataSourceListener... listeners)
+      throws SQLException {
     AgroalDataSourceConfigurationSupplier supplier =
         new AgroalDataSourceConfigurationSupplier()
             .connectionPoolConfiguration(
                 pool ->
                     pool.maxSize(config.connectionsMax())
                         .acquisitionTimeout(CONNECTION_WAIT_MAX)
+                        .validateOnBorrow(kind != DatabaseKind.H2)
+                        .connectionValidator(
+                            ConnectionValidator.defaultValidatorWithTimeout(
+                                VALIDATION_TIMEOUT_SECONDS))
                         .connectionFactoryConfiguration(
                             factory -> {
                               factory
                                   .connectionProviderClass(kind.driver())
                                   .jdbcUrl(config.url())
                                   .autoCommit(true);
-                              trust.forEach(factory::jdbcProperty);
+                              properties.forEach(factory::jdbcProperty);
                               if (config.user() != null) {
                                 factory.principal(new NamePrincipal(config.user()));
                               }
@@ -157,10 +235,17 @@ public final class MetadataDatabase implements AutoCloseable {
                               }
                               return factory;
                             }));
+    return AgroalDataSource.from(supplier, listeners);
+  }
+
+  /** Migrates the database, and closes the pool if that fails. */
+  private static AgroalDataSource migrated(AgroalDataSource dataSource, DatabaseKind kind) {
     try {
-      return AgroalDataSource.from(supplier);
-    } catch (SQLException e) {
-      throw DatabaseFailures.toWeir(e);
+      migrate(dataSource, kind);
+      return dataSource;
+    } catch (RuntimeException e) {
+      dataSource.close();
+      throw e;
     }
   }
 

@@ -314,7 +314,7 @@ public final class WebNode implements AutoCloseable {
    * @throws WeirException UNAVAILABLE when it does not answer
    */
   public String databaseProduct() {
-    return database.transact(connection -> connection.getMetaData().getDatabaseProductName());
+    return database.checkReady();
   }
 
   /**

@@ -84,7 +84,8 @@ public final class WorkerNode implements AutoCloseable {
                 new UpkeepRunner(ports.gateway(), owners, ports.catalog())),
             name,
             jobsMax,
-            new JobMetrics(metrics, ports.coordination().jobs()));
+            new JobMetrics(metrics, ports.coordination().jobs()),
+            ports.database()::requireAvailable);
     UpkeepPlanner upkeep =
         new UpkeepPlanner(ports.meta(), ports.catalog(), ports.coordination().jobs());
     return new WorkerNode(

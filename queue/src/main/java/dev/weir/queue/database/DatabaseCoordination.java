@@ -12,7 +12,7 @@ import dev.weir.queue.Topics;
 /** Jobs, locks and messages over the metadata DB alone. Closing it leaves the database open. */
 public final class DatabaseCoordination implements Coordination {
   /** A lock is held for longer than a claim, and so written less often: its work can wait. */
-  private static final int LOCK_LEASES = 5;
+  private static final int LOCK_LEASES = 3;
 
   private final Topics topics;
   private final DatabaseJobs jobs;

@@ -17,6 +17,7 @@ import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueDepth;
 import dev.weir.queue.QueueLimits;
+import dev.weir.queue.RecoveryGrace;
 import dev.weir.queue.Topics;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,12 +31,16 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Jobs as rows of the metadata DB. Workers look for the next one and take it by an update that only
  * one of them can make, which every database knows. Thread-safe.
  */
 final class DatabaseJobs implements JobQueue, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseJobs.class);
+
   /** Says that there is a new job, so that nobody has to look all the time. */
   private static final String TOPIC = "jobs";
 
@@ -52,6 +57,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
   private final QueueLimits limits;
   private final Topics topics;
   private final LostClaims lost;
+  private final RecoveryGrace grace;
   private final Bell bell = new Bell();
   private final Topics.Subscription subscription;
 
@@ -59,6 +65,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
     this.database = database;
     this.limits = limits;
     this.topics = topics;
+    this.grace = new RecoveryGrace(limits);
     this.lost = new LostClaims();
     this.subscription = topics.subscribe(TOPIC, unused -> bell.ring());
   }
@@ -78,9 +85,18 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
       taken = database.transact(connection -> findByKey(connection, job, key)).orElseThrow(() -> e);
     }
     if (taken.id().equals(id)) {
-      topics.publish(TOPIC, job.kind());
+      wakeWorkers(job.kind());
     }
     return taken;
+  }
+
+  /** The job is stored already, and workers also poll: a failure here is not the caller's. */
+  private void wakeWorkers(String kind) {
+    try {
+      topics.publish(TOPIC, kind);
+    } catch (WeirException e) {
+      LOG.debug("workers were not notified", e);
+    }
   }
 
   private Job submit(Connection connection, NewJob job, String id, String key) throws SQLException {
@@ -102,7 +118,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
         job.tenant(),
         job.principal(),
         job.kind(),
-        job.subject(),
+        Statements.replaceNul(job.subject()),
         key,
         job.priority(),
         turn(connection, job, now),
@@ -239,7 +255,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
                   id);
               return find(connection, id);
             });
-    job.ifPresent(again -> topics.publish(TOPIC, again.kind()));
+    job.ifPresent(again -> wakeWorkers(again.kind()));
     return job;
   }
 
@@ -278,12 +294,15 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
   }
 
   private Optional<Claim> tryClaim(Set<String> kinds, String worker) {
+    long started = System.nanoTime();
     List<Object> values = new ArrayList<>(kinds);
     String places = String.join(", ", Collections.nCopies(kinds.size(), "?"));
-    return database.transact(
+    return transactObserved(
         connection -> {
           long now = Statements.now(connection);
-          lost.giveBack(connection, now);
+          if (grace.isOver(started)) {
+            lost.giveBack(connection, now);
+          }
           values.addFirst(now);
           List<String> candidates =
               Statements.list(
@@ -304,6 +323,10 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
         });
   }
 
+  private <T> T transactObserved(MetadataDatabase.Work<T> work) {
+    return grace.observe(() -> database.transact(work));
+  }
+
   private boolean take(Connection connection, String id, String worker, String lease, long now)
       throws SQLException {
     return Statements.update(
@@ -320,7 +343,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
 
   @Override
   public Claim.Standing renew(Claim claim, JobProgress progress) {
-    return database.transact(
+    return transactObserved(
         connection -> {
           int held =
               Statements.update(
@@ -329,7 +352,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
                       + " WHERE id = ? AND lease = ?",
                   Statements.now(connection) + limits.leaseMillis(),
                   progress.percent(),
-                  progress.message(),
+                  Statements.replaceNul(progress.message()),
                   progress.checkpoint(),
                   claim.job().id(),
                   claim.lease());
@@ -345,7 +368,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
   @Override
   public boolean end(Claim claim, JobEnd end) {
     boolean ended =
-        database.transact(
+        transactObserved(
             connection -> {
               long now = Statements.now(connection);
               return switch (end) {
@@ -358,7 +381,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
               };
             });
     if (ended && end instanceof JobEnd.Released) {
-      topics.publish(TOPIC, claim.job().kind());
+      wakeWorkers(claim.job().kind());
     }
     return ended;
   }

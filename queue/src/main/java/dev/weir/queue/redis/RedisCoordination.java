@@ -29,7 +29,7 @@ public final class RedisCoordination implements Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(RedisCoordination.class);
 
   /** A lock is held for longer than a claim: its work can wait. */
-  private static final int LOCK_LEASES = 5;
+  private static final int LOCK_LEASES = 3;
 
   private static final long LOOK_SECONDS = 5;
 

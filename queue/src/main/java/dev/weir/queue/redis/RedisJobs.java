@@ -14,6 +14,7 @@ import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueDepth;
 import dev.weir.queue.QueueLimits;
+import dev.weir.queue.RecoveryGrace;
 import dev.weir.queue.Topics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,12 +48,14 @@ final class RedisJobs implements JobQueue, AutoCloseable {
 
   private final RedisLink redis;
   private final QueueLimits limits;
+  private final RecoveryGrace grace;
   private final Bell bell = new Bell();
   private final Topics.Subscription subscription;
 
   RedisJobs(RedisLink redis, QueueLimits limits, Topics topics) {
     this.redis = redis;
     this.limits = limits;
+    this.grace = new RecoveryGrace(limits);
     this.subscription = topics.subscribe(TOPIC, unused -> bell.ring());
   }
 
@@ -66,7 +69,8 @@ final class RedisJobs implements JobQueue, AutoCloseable {
   }
 
   private List<String> call(String name, Object... arguments) {
-    return redis.run(SCRIPT, Stream.concat(Stream.of(name), Arrays.stream(arguments)).toArray());
+    Object[] all = Stream.concat(Stream.of(name), Arrays.stream(arguments)).toArray();
+    return grace.observe(() -> redis.run(SCRIPT, all));
   }
 
   @Override
@@ -239,15 +243,21 @@ final class RedisJobs implements JobQueue, AutoCloseable {
 
   private Optional<Claim> tryClaim(Set<String> kinds, String worker) {
     String lease = UUID.randomUUID().toString();
-    Object[] arguments =
-        Stream.concat(Stream.of(worker, lease, limits.leaseMillis()), kinds.stream()).toArray();
+    long started = System.nanoTime();
     while (true) {
-      List<String> answer = call("claim", arguments);
+      String expired = grace.isOver(started) ? "expired" : "";
+      List<String> answer =
+          call(
+              "claim",
+              Stream.concat(Stream.of(worker, lease, limits.leaseMillis(), expired), kinds.stream())
+                  .toArray());
       if (!answer.getFirst().equals("lost")) {
         return job(answer).map(job -> new Claim(job, lease));
       }
-      Job lost = StoredJob.read(answer.get(1));
-      call("lost", lost.id(), JobFailures.write(JobFailures.lostWorker(lost)));
+      if (grace.isOver(started)) {
+        Job lost = StoredJob.read(answer.get(1));
+        call("lost", lost.id(), JobFailures.write(JobFailures.lostWorker(lost)));
+      }
     }
   }
 

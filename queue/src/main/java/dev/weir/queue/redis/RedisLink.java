@@ -66,6 +66,8 @@ final class RedisLink implements AutoCloseable {
         .setSubscriptionConnectionMinimumIdleSize(1)
         .setConnectTimeout(TIMEOUT_MILLIS)
         .setTimeout(TIMEOUT_MILLIS)
+        // Only a failed ping closes a connection whose peer drops packets; the default is 30 s.
+        .setPingConnectionInterval(TIMEOUT_MILLIS)
         // A call that was sent twice could be done twice: whoever asks decides whether to ask
         // again.
         .setRetryAttempts(0);

@@ -172,9 +172,10 @@ function calls.depth()
 end
 
 -- Answers with a job whose worker is lost before it gives any other away: the caller knows what to say of it.
-function calls.claim(worker, lease, leaseMillis, ...)
+-- Expired claims are left alone when `expired` is ''.
+function calls.claim(worker, lease, leaseMillis, expired, ...)
   local first = redis.call('ZRANGE', root .. 'leases', 0, 0, 'WITHSCORES')
-  if first[2] and tonumber(first[2]) < now then
+  if expired ~= '' and first[2] and tonumber(first[2]) < now then
     local lost = load(first[1])
     if lost then return {'lost', cjson.encode(lost)} end
     redis.call('ZREM', root .. 'leases', first[1]) -- Redis has evicted the job itself
@@ -196,7 +197,7 @@ function calls.claim(worker, lease, leaseMillis, ...)
   local job = load(id)
   if not job then
     redis.call('ZREM', root .. 'ready:' .. kind, id)
-    return calls.claim(worker, lease, leaseMillis, ...)
+    return calls.claim(worker, lease, leaseMillis, expired, ...)
   end
   stopWaiting(job)
   redis.call('ZADD', root .. 'leases', now + leaseMillis, id)

@@ -45,7 +45,7 @@ public final class TestingRedis implements AutoCloseable {
   }
 
   /** Starts it again and waits until it has read its files. */
-  void start() throws IOException, InterruptedException {
+  public void start() throws IOException, InterruptedException {
     process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -83,13 +83,18 @@ public final class TestingRedis implements AutoCloseable {
     }
   }
 
+  /** The port on which it listens. */
+  public int port() {
+    return port;
+  }
+
   /** How it is reached. */
   public RedisConfig config() {
     return RedisConfig.parse("redis://127.0.0.1:" + port);
   }
 
   /** As kill -9 does. */
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 

@@ -19,6 +19,7 @@ final class Attempt implements JobRun {
   private Claim.Standing standing = Claim.Standing.HELD;
   private boolean stopped;
   private boolean ended;
+  private volatile boolean renewalFailing;
 
   /** Made by the thread that does the job. */
   Attempt(JobQueue queue, Claim claim) {
@@ -55,6 +56,7 @@ final class Attempt implements JobRun {
   void renew() {
     try {
       Claim.Standing now = queue.renew(claim, progress);
+      renewalFailing = false;
       if (now != Claim.Standing.HELD) {
         synchronized (this) {
           standing = now;
@@ -63,7 +65,13 @@ final class Attempt implements JobRun {
       }
     } catch (WeirException e) {
       // The next call may come through before the claim is lost.
-      LOG.atWarn().addKeyValue("job", job().id()).setCause(e).log("claim not renewed");
+      if (!renewalFailing) {
+        LOG.atWarn()
+            .addKeyValue("job", job().id())
+            .addKeyValue("reason", e.getMessage())
+            .log("claim not renewed");
+      }
+      renewalFailing = true;
     }
   }
 

@@ -32,7 +32,11 @@ public final class Worker implements AutoCloseable {
   private static final Duration LOOKED_FOR = Duration.ofSeconds(10);
   private static final long RENEWED_EVERY_MILLIS = 1_000;
   private static final long PAUSE_MILLIS = 1_000;
-  private static final int END_ATTEMPTS = 10;
+
+  /** About ten minutes: a result that is given up means that the job runs again. */
+  private static final int END_ATTEMPTS = 600;
+
+  private static final int END_ATTEMPTS_WHEN_CLOSING = 10;
   private static final Duration STOPPED_WITHIN = Duration.ofSeconds(10);
 
   /** Failures that may be over when the job is tried again. */
@@ -48,6 +52,7 @@ public final class Worker implements AutoCloseable {
   private final Map<String, JobHandler> handlers;
   private final String name;
   private final JobMetrics metrics;
+  private final Runnable dependency;
   private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -65,6 +70,23 @@ public final class Worker implements AutoCloseable {
    */
   public Worker(
       JobQueue queue, List<JobHandler> handlers, String name, int jobsMax, JobMetrics metrics) {
+    this(queue, handlers, name, jobsMax, metrics, () -> {});
+  }
+
+  /**
+   * Starts a worker whose handlers need a service other than the queue.
+   *
+   * @param dependency throws a {@link WeirException} while that service is unavailable; jobs then
+   *     wait instead of using up their attempts. Must not block
+   */
+  public Worker(
+      JobQueue queue,
+      List<JobHandler> handlers,
+      String name,
+      int jobsMax,
+      JobMetrics metrics,
+      Runnable dependency) {
+    this.dependency = dependency;
     this.queue = queue;
     this.handlers =
         handlers.stream().collect(Collectors.toMap(JobHandler::kind, Function.identity()));
@@ -83,6 +105,7 @@ public final class Worker implements AutoCloseable {
   private void work() {
     while (closing.getCount() > 0) {
       try {
+        dependency.run();
         waiting.add(Thread.currentThread());
         Optional<Claim> claim = queue.claim(handlers.keySet(), name, LOOKED_FOR);
         waiting.remove(Thread.currentThread());
@@ -95,7 +118,7 @@ public final class Worker implements AutoCloseable {
         // While it closes, this is only that the thread was interrupted in the middle of a call.
         if (closing.getCount() > 0) {
           if (queueAnswers) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the queue does not answer");
+            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("jobs are paused");
           }
           queueAnswers = false;
           pause();
@@ -150,7 +173,20 @@ public final class Worker implements AutoCloseable {
     }
   }
 
+  private boolean isDependencyAvailable() {
+    try {
+      dependency.run();
+      return true;
+    } catch (WeirException e) {
+      return false;
+    }
+  }
+
   private JobEnd attempt(Attempt attempt) {
+    if (!isDependencyAvailable()) {
+      // The outage began while this thread waited for a job.
+      return new JobEnd.Released();
+    }
     try {
       return new JobEnd.Succeeded(handlers.get(attempt.job().kind()).run(attempt));
     } catch (InterruptedException e) {
@@ -187,7 +223,8 @@ public final class Worker implements AutoCloseable {
       try {
         return queue.end(claim, end);
       } catch (WeirException e) {
-        if (i == END_ATTEMPTS) {
+        int attemptsMax = closing.getCount() == 0 ? END_ATTEMPTS_WHEN_CLOSING : END_ATTEMPTS;
+        if (i >= attemptsMax || !PASSING.contains(e.code())) {
           throw e;
         }
         pause();

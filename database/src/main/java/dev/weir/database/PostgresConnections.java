@@ -1,0 +1,86 @@
+package dev.weir.database;
+
+import dev.weir.contracts.config.DatabaseConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+
+/**
+ * The driver properties of connections to PostgreSQL. A parameter of the JDBC URL overrides the
+ * property of the same name. Immutable.
+ */
+final class PostgresConnections {
+  private static final int CONNECT_TIMEOUT_SECONDS = 3;
+  private static final int LOGIN_TIMEOUT_SECONDS = 5;
+
+  /** A last resort for a single lost connection; {@link PostgresMonitor} detects a lost server. */
+  private static final int SOCKET_TIMEOUT_SECONDS = 120;
+
+  private final DatabaseConfig config;
+  private final boolean proxied;
+
+  private PostgresConnections(DatabaseConfig config, boolean proxied) {
+    this.config = config;
+    this.proxied = proxied;
+  }
+
+  /** Connects once to find out whether the URL points at a connection pooler. */
+  static PostgresConnections discover(DatabaseConfig config) throws SQLException {
+    try (Connection connection = new PostgresConnections(config, true).open()) {
+      // A pooler makes up the process id that it announces at login.
+      int announced = connection.unwrap(PGConnection.class).getBackendPID();
+      int actual =
+          Statements.find(connection, "SELECT pg_backend_pid()", row -> row.getInt(1))
+              .orElseThrow();
+      return new PostgresConnections(config, announced != actual);
+    }
+  }
+
+  /** Whether a pooler such as PgBouncer may give each transaction another server session. */
+  boolean isProxied() {
+    return proxied;
+  }
+
+  /** The driver properties, without credentials. */
+  Map<String, String> properties() {
+    Map<String, String> properties = new HashMap<>();
+    properties.put("connectTimeout", Integer.toString(CONNECT_TIMEOUT_SECONDS));
+    properties.put("socketTimeout", Integer.toString(SOCKET_TIMEOUT_SECONDS));
+    // The pool connects on one thread: a login that hangs would block all others.
+    properties.put("loginTimeout", Integer.toString(LOGIN_TIMEOUT_SECONDS));
+    properties.put("tcpKeepAlive", "true");
+    // After a failover, a host name may still resolve to the former primary.
+    properties.put("targetServerType", "primary");
+    if (proxied) {
+      // Named prepared statements belong to a session.
+      properties.put("prepareThreshold", "0");
+    }
+    if (config.authorities() != null) {
+      properties.putAll(DatabaseKind.POSTGRESQL.believing(config.authorities()));
+    }
+    return properties;
+  }
+
+  /** Opens a connection outside the pool. */
+  Connection open() throws SQLException {
+    Properties properties = new Properties();
+    properties.putAll(properties());
+    // These connections run only trivial statements, and a timed-out login must end its thread.
+    properties.put("socketTimeout", Integer.toString(LOGIN_TIMEOUT_SECONDS));
+    if (config.user() != null) {
+      properties.put("user", config.user());
+    }
+    if (config.password() != null) {
+      properties.put("password", config.password());
+    }
+    Connection connection = new Driver().connect(config.url(), properties);
+    if (connection == null) {
+      throw new SQLException("The JDBC URL is not valid.");
+    }
+    return connection;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.weir.database;
+
+import io.agroal.api.AgroalDataSourceListener;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects a PostgreSQL restart or failover over a connection of its own, outside the pool.
+ * Thread-safe.
+ *
+ * <p>The address of a deleted pod drops packets instead of resetting connections, so a statement
+ * would wait until its socket timeout, which has to be long enough for slow statements. When a
+ * probe fails, the monitor therefore aborts every pooled connection, idle or in use.
+ */
+final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresMonitor.class);
+  private static final long INTERVAL_MILLIS = 1_000;
+  private static final int PROBE_TIMEOUT_MILLIS = 5_000;
+
+  private final PostgresConnections connections;
+  private final Set<Connection> pooled = ConcurrentHashMap.newKeySet();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile @Nullable SQLException outage;
+
+  PostgresMonitor(PostgresConnections connections) {
+    this.connections = connections;
+  }
+
+  void start() {
+    Thread.ofPlatform().daemon().name("database-monitor").start(this::run);
+  }
+
+  /** Throws the failure of the last probe, if it failed. Does not block. */
+  void requireAvailable() throws SQLException {
+    SQLException failure = outage;
+    if (failure != null) {
+      throw new SQLException(failure.getMessage(), "08006", failure);
+    }
+  }
+
+  @Override
+  public void onConnectionCreation(Connection connection) {
+    pooled.add(connection);
+  }
+
+  @Override
+  public void beforeConnectionDestroy(Connection connection) {
+    pooled.remove(connection);
+  }
+
+  private void run() {
+    boolean wasConnected;
+    do {
+      wasConnected = false;
+      try (Connection connection = connections.open()) {
+        connection.setNetworkTimeout(Runnable::run, PROBE_TIMEOUT_MILLIS);
+        do {
+          probe(connection);
+          wasConnected = true;
+          markAvailable();
+        } while (!isClosedWithin(INTERVAL_MILLIS));
+      } catch (SQLException e) {
+        markUnavailable(e);
+      }
+      // The first reconnect is immediate: a proxy may have closed only this connection.
+    } while (!isClosedWithin(wasConnected ? 0 : INTERVAL_MILLIS));
+  }
+
+  private static void probe(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT pg_is_in_recovery()")) {
+      if (row.next() && row.getBoolean(1)) {
+        throw new SQLException("The server is a read-only standby.");
+      }
+    }
+  }
+
+  private void markAvailable() {
+    if (outage != null) {
+      outage = null;
+      LOG.info("the metadata DB is available again");
+    }
+  }
+
+  private void markUnavailable(SQLException failure) {
+    if (outage == null && closed.getCount() > 0) {
+      LOG.atWarn()
+          .addKeyValue("reason", failure.getMessage())
+          .log("the metadata DB is unavailable");
+    }
+    outage = failure;
+    for (Connection connection : pooled) {
+      try {
+        // The pool evicts it when it next validates it.
+        connection.abort(Runnable::run);
+      } catch (SQLException e) {
+        LOG.debug("a connection could not be aborted", e);
+      }
+    }
+  }
+
+  private boolean isClosedWithin(long millis) {
+    try {
+      return closed.await(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return true;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

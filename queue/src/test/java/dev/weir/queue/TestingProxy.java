@@ -1,0 +1,95 @@
+package dev.weir.queue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A TCP proxy on loopback that can drop all traffic silently, as a deleted pod's address does. */
+public final class TestingProxy implements AutoCloseable {
+  private final ServerSocket server = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+  private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+  private final int target;
+
+  /** Odd while traffic is dropped. A connection works only in the epoch in which it was made. */
+  private volatile int epoch;
+
+  public TestingProxy(int target) throws IOException {
+    this.target = target;
+    Thread.startVirtualThread(this::accept);
+  }
+
+  /** The port to connect to. */
+  public int port() {
+    return server.getLocalPort();
+  }
+
+  /** Silences all connections, for good, and new ones until {@link #restore}. */
+  public synchronized void blackHole() {
+    epoch++;
+  }
+
+  /** Lets new connections work again. */
+  public synchronized void restore() {
+    epoch++;
+  }
+
+  private void accept() {
+    while (!server.isClosed()) {
+      try {
+        connect(server.accept());
+      } catch (IOException e) {
+        // The proxy was closed, or the target is down and the client was disconnected.
+      }
+    }
+  }
+
+  private void connect(Socket client) throws IOException {
+    sockets.add(client);
+    int born = epoch;
+    if (born % 2 == 1) {
+      return;
+    }
+    try {
+      Socket upstream = new Socket(InetAddress.getLoopbackAddress(), target);
+      sockets.add(upstream);
+      Thread.startVirtualThread(() -> copy(client, upstream, born, true));
+      Thread.startVirtualThread(() -> copy(upstream, client, born, false));
+    } catch (IOException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  /** The server sees a silenced connection end, so that it releases its locks as if restarted. */
+  private void copy(Socket from, Socket to, int born, boolean toServer) {
+    byte[] buffer = new byte[8192];
+    try {
+      to.setTcpNoDelay(true);
+      InputStream in = from.getInputStream();
+      for (int n = in.read(buffer); n >= 0 && epoch == born; n = in.read(buffer)) {
+        to.getOutputStream().write(buffer, 0, n);
+      }
+    } catch (IOException e) {
+      // One side is gone.
+    }
+    closeQuietly(toServer || epoch == born ? to : from);
+  }
+
+  private static void closeQuietly(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      // It is closed already.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+    sockets.forEach(TestingProxy::closeQuietly);
+  }
+}
