@@ -134,34 +134,37 @@ spec:
                     minimum: 1.0
                     type: integer
                   memory:
-                    description: Memory of one query; a fair share of the node when
-                      absent.
+                    description: Memory of one query, beyond which it spills to disk
+                      or fails; values below 16Mi count as 16Mi. When absent, queries
+                      share the memory of the node.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                     type: string
                   queueMax:
                     default: 1000
-                    description: Queries that wait at most; the next one is refused.
+                    description: Maximum number of queued queries on each gateway;
+                      further queries fail with QUEUE_FULL.
                     maximum: 100000.0
                     minimum: 1.0
                     type: integer
                   resultRowsMax:
-                    default: 10000000
-                    description: Rows of one result.
+                    description: Maximum number of rows in one result; a query that
+                      returns more fails with RESULT_TOO_LARGE. Unlimited when absent.
                     maximum: 1.0E10
                     minimum: 1.0
                     type: integer
                   spill:
-                    description: Disk for what does not fit into memory; half of the
-                      free disk when absent.
+                    description: Disk space on each node for data that does not fit
+                      into memory; 20000Mi when absent.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                     type: string
                   statementTimeout:
                     default: 10m
-                    description: Time from submission to the last row.
+                    description: Maximum time from submission to the last row; `0s`
+                      selects the default. Background jobs may run for 24 hours.
                     maxLength: 32
                     minLength: 2
                     pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$

@@ -122,7 +122,8 @@ spec:
                     type: object
                   sessionLifetime:
                     default: 12h
-                    description: How long a session of the web app lasts.
+                    description: How long a session of the web app lasts; `0s` selects
+                      30 days. A change applies to later sign-ins.
                     maxLength: 32
                     minLength: 2
                     pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$
@@ -388,7 +389,8 @@ spec:
                     type: integer
                   resultCacheBytesMax:
                     default: 50000000
-                    description: Memory for the results of queries, in each pod.
+                    description: Size of the result cache of each gateway; 0 disables
+                      the cache.
                     maximum: 1.0E11
                     minimum: 0.0
                     type: integer

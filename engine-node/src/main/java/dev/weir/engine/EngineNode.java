@@ -2,21 +2,25 @@ package dev.weir.engine;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.engine.command.CommandRunner;
+import dev.weir.engine.command.run.ClusterDirectory;
 import dev.weir.engine.files.Neighbours;
+import dev.weir.engine.gateway.ClusterDefinitions;
 import dev.weir.engine.gateway.Clusters;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.EngineMetrics;
-import dev.weir.engine.gateway.OneCluster;
 import dev.weir.engine.gateway.QueryHistory;
 import dev.weir.engine.gateway.SqlGateway;
+import dev.weir.engine.gateway.StandaloneClusters;
 import dev.weir.engine.query.SessionOpener;
 import dev.weir.engine.resolve.MetaClient;
 import dev.weir.engine.result.ResultStore;
 import dev.weir.engine.result.SharedResults;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
+import java.util.List;
 import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.iceberg.io.FileIO;
@@ -62,7 +66,14 @@ public final class EngineNode implements AutoCloseable {
    */
   public static EngineNode start(EngineConfig config, Surroundings surroundings) {
     EngineParts parts = startParts(config, surroundings);
-    return start(config, surroundings, parts, new OneCluster(config, parts.newRunner()));
+    ClusterDefinitions definitions =
+        new ClusterDefinitions(
+            config, new WarehouseSettingsCache(surroundings.meta()), name -> false);
+    return start(
+        config,
+        surroundings,
+        parts,
+        new StandaloneClusters(config, definitions, parts.newRunner()));
   }
 
   static EngineParts startParts(EngineConfig config, Surroundings surroundings) {
@@ -107,6 +118,11 @@ public final class EngineNode implements AutoCloseable {
   /** The door for all parts of the process. */
   public EngineGateway gateway() {
     return gateway;
+  }
+
+  /** The state of every cluster, for SHOW CLUSTERS. */
+  public List<ClusterDirectory.Cluster> clusters() {
+    return gateway.clusters();
   }
 
   SqlGateway sqlGateway() {

@@ -2,8 +2,11 @@ package dev.weir.engine;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.engine.command.run.ClusterDirectory;
 import dev.weir.engine.compute.NodeAccess;
 import dev.weir.engine.compute.RemoteClusters;
+import dev.weir.engine.gateway.ClusterDefinitions;
 import dev.weir.engine.gateway.Demand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.EngineMetrics;
@@ -29,10 +32,9 @@ public final class GatewayNode implements AutoCloseable {
   /**
    * Starts a node. Its folders are made; what an earlier process left in them is deleted.
    *
-   * @param config whose {@code admission.runningMax} is that of each compute node, and whose
-   *     cluster that of statements that name none
+   * @param config whose admission and cluster apply until meta has the warehouse's settings
    * @param access to compute nodes
-   * @param clusters whether there is a ComputeCluster of that name; its nodes need not be there
+   * @param clusters whether a ComputeCluster exists; likewise consulted only until then
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static GatewayNode start(
@@ -41,8 +43,10 @@ public final class GatewayNode implements AutoCloseable {
       NodeAccess access,
       Predicate<String> clusters) {
     EngineParts parts = EngineNode.startParts(config, surroundings);
+    ClusterDefinitions definitions =
+        new ClusterDefinitions(config, new WarehouseSettingsCache(surroundings.meta()), clusters);
     RemoteClusters remote =
-        new RemoteClusters(config, surroundings.meta(), access, clusters, parts.allocator());
+        new RemoteClusters(config, surroundings.meta(), access, definitions, parts.allocator());
     EngineNode node = EngineNode.start(config, surroundings, parts, remote);
     EngineMetrics.watchClusters(surroundings.metrics(), node.sqlGateway()::demand);
     return new GatewayNode(node, new ClusterWatch(remote::all));
@@ -71,6 +75,11 @@ public final class GatewayNode implements AutoCloseable {
   /** What is asked of each cluster now: what auto-scaling looks at. */
   public List<Demand> demand() {
     return node.sqlGateway().demand();
+  }
+
+  /** The state of every cluster, for SHOW CLUSTERS. */
+  public List<ClusterDirectory.Cluster> clusters() {
+    return node.clusters();
   }
 
   /** Statements that run or wait. */

@@ -19,6 +19,7 @@ import dev.weir.meta.service.NodeStore;
 import dev.weir.meta.service.PrincipalStore;
 import dev.weir.meta.service.Resolver;
 import dev.weir.meta.service.RoleStore;
+import dev.weir.meta.service.SettingsStore;
 import dev.weir.meta.service.StateCopy;
 import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.UsageStore;
@@ -72,6 +73,7 @@ public final class MetaNode implements AutoCloseable {
             new RoleStore(raft),
             new UsageStore(raft),
             new NodeStore(raft, clock),
+            new SettingsStore(raft),
             raft);
     this.rest = new IcebergRestRouter(raft, directory, this::context);
     this.doors = MetaDoors.open(config, service);

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
@@ -176,7 +177,12 @@ public final class WebNode implements AutoCloseable {
     this.tokens = new TokenService(meta, audit);
     this.sessions =
         new SessionService(
-            new SessionRepository(database), ports.authenticator(), audit, config, clock);
+            new SessionRepository(database),
+            ports.authenticator(),
+            audit,
+            config,
+            new WarehouseSettingsCache(ports.meta()),
+            clock);
   }
 
   private static Coordination coordination(MetadataDatabase database, @Nullable RedisConfig redis) {

@@ -52,7 +52,12 @@ public record EngineConfig(
    * @param queuedMax queries that wait; one more is refused with QUEUE_FULL
    * @param timeoutMillisMax from submission; a request may ask for less
    */
-  public record Admission(int runningMax, int queuedMax, long timeoutMillisMax) {}
+  public record Admission(int runningMax, int queuedMax, long timeoutMillisMax) {
+    /**
+     * The default of the process, and of a ComputeCluster's {@code spec.limits.statementTimeout}.
+     */
+    public static final long TIMEOUT_MILLIS_DEFAULT = 600_000;
+  }
 
   /**
    * @param bytesMax of its text in UTF-8; checked before anything reads it
@@ -208,7 +213,7 @@ public record EngineConfig(
         folder.resolve("files"),
         folder.resolveSibling("secrets"),
         new SqlEngine(threads, memoryBytesMax, 20_000 * MIB),
-        new Admission(Math.max(4, threads), 200, 600_000),
+        new Admission(Math.max(4, threads), 200, Admission.TIMEOUT_MILLIS_DEFAULT),
         new Statement((int) MIB, 5_000, 200, 16),
         new Result(0, 4_000 * MIB, 16 * MIB, 20_000 * MIB, 3_600_000, 1_000),
         new Caches(

@@ -88,6 +88,23 @@ public record QueryRequest(
         parameterRows);
   }
 
+  /** The same on another cluster. */
+  public QueryRequest withCluster(@Nullable String name) {
+    return new QueryRequest(
+        caller,
+        sql,
+        parameters,
+        filters,
+        defaultNamespace,
+        origin,
+        name,
+        asOf,
+        timeoutMillis,
+        rowsMax,
+        useCache,
+        parameterRows);
+  }
+
   /** The same for each row of a file, see {@link #parameterRows}. */
   public QueryRequest withParameterRows(String file) {
     return new QueryRequest(

@@ -16,31 +16,36 @@ public record QueryLimits(
     @Default("1000")
         @Min(1)
         @Max(100000)
-        @JsonPropertyDescription("Queries that wait at most; the next one is refused.")
+        @JsonPropertyDescription(
+            "Maximum number of queued queries on each gateway; further queries fail with QUEUE_FULL.")
         Integer queueMax,
     @Default("8") @Min(1) @Max(1000) @JsonPropertyDescription("Queries that a node runs at once.")
         Integer concurrentQueriesMax,
     @Default("10m")
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
         @Size(min = 2, max = 32)
-        @JsonPropertyDescription("Time from submission to the last row.")
+        @JsonPropertyDescription(
+            "Maximum time from submission to the last row; `0s` selects the default. Background jobs may run for 24 hours.")
         String statementTimeout,
     @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
-        @JsonPropertyDescription("Memory of one query; a fair share of the node when absent.")
+        @JsonPropertyDescription(
+            "Memory of one query, beyond which it spills to disk or fails; values below 16Mi count as 16Mi. When absent, queries share the memory of the node.")
         @Nullable String memory,
     @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
         @JsonPropertyDescription(
-            "Disk for what does not fit into memory; half of the free disk when absent.")
+            "Disk space on each node for data that does not fit into memory; 20000Mi when absent.")
         @Nullable String spill,
-    @Default("10000000") @Min(1) @Max(10000000000d) @JsonPropertyDescription("Rows of one result.")
-        Long resultRowsMax) {
+    @Min(1)
+        @Max(10000000000d)
+        @JsonPropertyDescription(
+            "Maximum number of rows in one result; a query that returns more fails with RESULT_TOO_LARGE. Unlimited when absent.")
+        @Nullable Long resultRowsMax) {
 
   public QueryLimits {
     queueMax = Copies.orElse(queueMax, 1000);
     concurrentQueriesMax = Copies.orElse(concurrentQueriesMax, 8);
     statementTimeout = Copies.orElse(statementTimeout, "10m");
-    resultRowsMax = Copies.orElse(resultRowsMax, 10_000_000L);
   }
 }

@@ -21,7 +21,8 @@ public record Auth(
     @Default("12h")
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
         @Size(min = 2, max = 32)
-        @JsonPropertyDescription("How long a session of the web app lasts.")
+        @JsonPropertyDescription(
+            "How long a session of the web app lasts; `0s` selects 30 days. A change applies to later sign-ins.")
         String sessionLifetime) {
 
   public Auth {

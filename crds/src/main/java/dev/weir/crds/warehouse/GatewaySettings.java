@@ -15,7 +15,7 @@ public record GatewaySettings(
     @Default("50000000")
         @Min(0)
         @Max(100000000000d)
-        @JsonPropertyDescription("Memory for the results of queries, in each pod.")
+        @JsonPropertyDescription("Size of the result cache of each gateway; 0 disables the cache.")
         Long resultCacheBytesMax,
     @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
 

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,6 @@ public final class CommandParser {
       Map.ofEntries(
           Map.entry("ATTACH", NO_OUTSIDE),
           Map.entry("DETACH", NO_OUTSIDE),
-          Map.entry("USE", "Write names as namespace.table."),
           Map.entry("INSTALL", NO_OUTSIDE),
           Map.entry("LOAD", NO_OUTSIDE),
           Map.entry("UPDATE EXTENSIONS", NO_OUTSIDE),
@@ -82,6 +82,7 @@ public final class CommandParser {
       case "DESCRIBE", "DESC" -> ShowParser.describe(reader);
       case "GRANT", "REVOKE" -> AccessParser.change(reader);
       case "SET" -> set(reader);
+      case "USE" -> use(reader);
       case "TEST" -> ConnectionParser.test(reader);
       default -> {
         String hint = REFUSED.get(head);
@@ -108,6 +109,34 @@ public final class CommandParser {
     };
   }
 
+  private static Command use(TokenReader reader) {
+    Token first = reader.next();
+    if (!reader.accept("CLUSTER")) {
+      throw notSupported(
+          reader,
+          first,
+          "USE is not open to sessions",
+          "Write names as namespace.table. USE CLUSTER name selects a ComputeCluster.");
+    }
+    return cluster(reader);
+  }
+
+  /** Names of resources are in lower case, so an unquoted name is folded. */
+  private static Command cluster(TokenReader reader) {
+    Token name = reader.next();
+    boolean quoted = name.kind() == Token.Kind.STRING || name.kind() == Token.Kind.QUOTED_NAME;
+    if (quoted && !name.value().isEmpty()) {
+      return new UseClusterCommand(name.value());
+    }
+    if (name.kind() != Token.Kind.WORD || reader.accept('-') || reader.accept('.')) {
+      throw reader.error(
+          name,
+          "expected the name of a cluster",
+          "Quote a name that contains dashes or dots: USE CLUSTER 'ad-hoc'.");
+    }
+    return new UseClusterCommand(name.value().toLowerCase(Locale.ROOT));
+  }
+
   private static Command set(TokenReader reader) {
     Token first = reader.next();
     for (String scope : new String[] {"SESSION", "LOCAL", "GLOBAL"}) {
@@ -120,6 +149,12 @@ public final class CommandParser {
           "the time for a statement is given with it, not before",
           "Use ./weir sql --timeout, timeoutMillis of REST, or the header statement_timeout of"
               + " Flight SQL.");
+    }
+    if (reader.accept("cluster")) {
+      if (!reader.accept('=')) {
+        reader.expect("TO");
+      }
+      return cluster(reader);
     }
     if (!reader.accept("max_threads")) {
       throw notSupported(

@@ -13,6 +13,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.duck.DuckSessions;
 import dev.weir.engine.gateway.Admission;
+import dev.weir.engine.gateway.ClusterLimits;
 import dev.weir.engine.gateway.PlanTotals;
 import dev.weir.engine.gateway.RunTotals;
 import dev.weir.engine.gateway.StatementRunner;
@@ -67,6 +68,9 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
           Thread.ofPlatform().daemon().name("task-timer").factory());
   private volatile boolean accepting = true;
 
+  /** The limits that came with the latest task. */
+  private volatile ClusterLimits limits;
+
   /**
    * @param parser of queries
    * @param runner closed with this
@@ -82,8 +86,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     this.sessions = sessions;
     this.runner = runner;
     this.files = files;
-    EngineConfig.Admission limits = config.admission();
-    this.admission = new Admission(limits.runningMax(), limits.queuedMax());
+    this.limits = new ClusterLimits(config.cluster(), null, config.admission());
+    this.admission = new Admission(() -> limits, () -> 1);
   }
 
   /** Queries that this node has taken and not answered to the end. */
@@ -99,6 +103,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     if (!accepting) {
       run.refuse();
       return;
+    }
+    if (task.hasCluster() && !task.getCluster().equals(limits.definition())) {
+      ClusterLimits before = limits;
+      limits = new ClusterLimits(before.name(), task.getCluster(), before.defaults());
+      admission.changed();
     }
     threads.execute(run::live);
   }
@@ -272,7 +281,12 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
             sessions.resolve(
                 new PinnedRelations(task.getRelationsList(), schemaRows), context, statement);
         runner.run(
-            new StatementTask(context, statement, resolution, task.getExplainThreads()),
+            new StatementTask(
+                context,
+                statement,
+                resolution,
+                task.getExplainThreads(),
+                task.hasCluster() ? task.getCluster() : null),
             this,
             new EventSink(events));
       }

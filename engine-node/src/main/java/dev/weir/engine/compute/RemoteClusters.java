@@ -1,12 +1,12 @@
 package dev.weir.engine.compute;
 
 import dev.weir.contracts.config.EngineConfig;
-import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.engine.gateway.Admission;
 import dev.weir.engine.gateway.Cluster;
+import dev.weir.engine.gateway.ClusterDefinitions;
 import dev.weir.engine.gateway.Clusters;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +27,14 @@ public final class RemoteClusters implements Clusters {
   /** How soon queries that wait for a node's coming go to it. */
   private static final long REFRESH_MILLIS = 200;
 
-  private static final int CLUSTERS_MAX = 1_000;
-
-  /** Of all clusters together; queues are bounded by themselves, and this is far above. */
-  private static final int THREADS_MAX = 10_000;
+  /** How long the connections to the nodes of a deleted cluster outlive its last query. */
+  private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
 
   private record Remote(Cluster cluster, ComputeNodes nodes) {}
 
-  private final EngineConfig config;
   private final MetaServiceBlockingStub meta;
   private final NodeAccess access;
-  private final Predicate<String> exists;
+  private final ClusterDefinitions definitions;
   private final BufferAllocator allocator;
   private final Admission commands;
   private final Map<String, Remote> clusters = new ConcurrentHashMap<>();
@@ -47,22 +43,22 @@ public final class RemoteClusters implements Clusters {
           Thread.ofPlatform().daemon().name("compute-nodes").factory());
 
   /**
-   * @param config whose admission is that of each node, and whose cluster the default one
+   * @param config whose admission limits commands
    * @param meta where nodes are listed
    * @param access to the nodes
-   * @param exists whether there is a ComputeCluster of that name; its nodes need not be there
+   * @param definitions the names and limits of the clusters
    * @param allocator of results
    */
   public RemoteClusters(
       EngineConfig config,
       MetaServiceBlockingStub meta,
       NodeAccess access,
-      Predicate<String> exists,
+      ClusterDefinitions definitions,
       BufferAllocator allocator) {
-    this.config = config;
+
     this.meta = meta;
     this.access = access;
-    this.exists = exists;
+    this.definitions = definitions;
     this.allocator = allocator;
     EngineConfig.Admission limits = config.admission();
     this.commands = new Admission(limits.runningMax(), limits.queuedMax());
@@ -75,33 +71,22 @@ public final class RemoteClusters implements Clusters {
 
   private Remote open(String name) {
     ComputeNodes nodes = new ComputeNodes(meta, name, access);
-    EngineConfig.Admission limits = config.admission();
-    Admission admission =
-        new Admission(() -> limits.runningMax() * nodes.accepting(), limits.queuedMax(), name);
+    Admission admission = new Admission(() -> definitions.limits(name), nodes::accepting);
     RemoteRunner runner = new RemoteRunner(nodes, admission::changed, allocator);
     return new Remote(new Cluster(name, admission, runner, nodes::accepting), nodes);
   }
 
   @Override
   public Cluster find(@Nullable String name) {
-    Remote remote = remote(name == null ? config.cluster() : name);
+    Remote remote = clusters.computeIfAbsent(definitions.resolve(name), this::open);
     remote.nodes().refreshIfOld();
     remote.cluster().admission().changed();
     return remote.cluster();
   }
 
-  private Remote remote(String name) {
-    Remote known = clusters.get(name);
-    if (known != null) {
-      return known;
-    }
-    if (clusters.size() >= CLUSTERS_MAX || !exists.test(name)) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "there is no cluster " + name,
-          "The default one is " + config.cluster() + ".");
-    }
-    return clusters.computeIfAbsent(name, this::open);
+  @Override
+  public ClusterDefinitions definitions() {
+    return definitions;
   }
 
   private void refresh() {
@@ -109,6 +94,7 @@ public final class RemoteClusters implements Clusters {
       Admission admission = remote.cluster().admission();
       if (admission.queued() + admission.running() > 0) {
         try {
+          definitions.refresh();
           if (admission.queued() > 0 && remote.nodes().accepting() == 0) {
             remote.nodes().refresh();
           } else {
@@ -119,6 +105,10 @@ public final class RemoteClusters implements Clusters {
           // The next round tries again.
           LOG.log(System.Logger.Level.ERROR, "compute.refresh", e);
         }
+      } else if (definitions.isDeleted(remote.cluster().name())
+          && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {
+        clusters.remove(remote.cluster().name());
+        remote.cluster().runner().close();
       }
     }
   }

@@ -47,6 +47,9 @@ final class TaskMessages {
     if (schemaRows != null) {
       message.setSchemaRows(schemaRows);
     }
+    if (task.cluster() != null) {
+      message.setCluster(task.cluster());
+    }
     if (neighbour != null) {
       message.setNeighbour(neighbour);
     }

@@ -35,13 +35,16 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
   private final Properties properties;
   private final String url;
   private final DuckDBConnection root;
+  private final ResourceBudget budget;
   private final Deque<DuckDBConnection> idle = new ArrayDeque<>();
   private final Set<DuckDBConnection> resting = new HashSet<>();
   private final DuckSyntax syntax = new DuckSyntax(this);
   private int lent;
   private boolean closed;
 
-  private DuckEngine(String url, Properties properties, DuckDBConnection root) {
+  private DuckEngine(
+      String url, Properties properties, DuckDBConnection root, EngineConfig.SqlEngine limits) {
+    this.budget = new ResourceBudget(root, limits);
     this.url = url;
     this.properties = properties;
     this.root = root;
@@ -74,7 +77,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
           statement.execute(setting);
         }
       }
-      return new DuckEngine(url, properties, root);
+      return new DuckEngine(url, properties, root, config.sqlEngine());
     } catch (SQLException e) {
       throw new WeirException(
           ErrorCode.INTERNAL, "the SQL engine does not start: " + e.getMessage(), null, e);
@@ -104,8 +107,13 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
         "SET allowed_directories = " + SqlText.strings(folders),
         "SET enable_external_access = false",
         "SET allowed_configs = ['search_path', 'enable_profiling', 'enable_progress_bar', "
-            + "'enable_progress_bar_print', 'streaming_buffer_size']",
+            + "'enable_progress_bar_print', 'streaming_buffer_size', "
+            + "'memory_limit', 'operator_memory_limit', 'max_temp_directory_size']",
         "SET lock_configuration = true");
+  }
+
+  ResourceBudget budget() {
+    return budget;
   }
 
   /** A connection for one thread. It is given back with {@link #giveBack}. */

@@ -3,6 +3,7 @@ package dev.weir.engine.duck;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.engine.lineage.QuerySources;
 import dev.weir.engine.plan.OrderedColumns;
@@ -36,6 +37,7 @@ public final class DuckSession implements SqlSession {
   private final List<HotTables.Lease> hot;
   private @Nullable PreparedStatement prepared;
   private @Nullable DuckDBPreparedStatement run;
+  private ResourceBudget.@Nullable Claim claim;
   private boolean usable = true;
   private boolean closed;
 
@@ -104,6 +106,38 @@ public final class DuckSession implements SqlSession {
   /** As {@link StatementColumns#names}. */
   Map<String, List<String>> tableColumns() {
     return StatementColumns.names(parsed, namespace, plan.resolution());
+  }
+
+  /**
+   * Claims memory and spill space for the statement until the session is closed. Called at most
+   * once.
+   *
+   * @param cluster whose limits apply; null: only those of the node
+   */
+  public void claim(@Nullable ClusterDefinition cluster) {
+    claim = engine.budget().claim(cluster);
+    if (claim.limitsMemory()) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("SET operator_memory_limit = '" + claim.memoryBytes() + "B'");
+      } catch (SQLException e) {
+        throw DuckErrors.plain(e);
+      }
+    }
+  }
+
+  /** The connection is reused, so it must not keep the limit. */
+  private void releaseClaim() {
+    if (claim == null) {
+      return;
+    }
+    claim.close();
+    if (claim.limitsMemory()) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("RESET operator_memory_limit");
+      } catch (SQLException e) {
+        usable = false;
+      }
+    }
   }
 
   /** Bytes of data files that had to come to this machine for it. */
@@ -215,6 +249,7 @@ public final class DuckSession implements SqlSession {
           prepared.close();
         }
       } finally {
+        releaseClaim();
         giveBack();
       }
     } catch (SQLException e) {

@@ -88,7 +88,9 @@ public final class DuckSessions implements SessionOpener {
   @Override
   public SqlSession open(QueryContext context, String selectSql) {
     ParsedStatement statement = parser.apply(selectSql);
-    return open(context, statement, resolve(context, statement));
+    DuckSession session = open(context, statement, resolve(context, statement));
+    session.claim(null);
+    return session;
   }
 
   @Override

@@ -111,7 +111,8 @@ public final class HotFiller {
     String target = new HotDatabase(engine, name, file).relation();
     DuckDBConnection connection = engine.lend();
     boolean usable = false;
-    try (Statement statement = connection.createStatement()) {
+    try (ResourceBudget.Claim claim = engine.budget().claim(null);
+        Statement statement = connection.createStatement()) {
       begin(connection);
       statement.execute(
           "ATTACH " + SqlText.string(file.toString()) + " AS " + name + options(source));

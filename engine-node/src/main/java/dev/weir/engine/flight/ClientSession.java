@@ -12,8 +12,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where unqualified names are looked up; empty: the default
  * @param timeoutMillis that a statement may take; 0: as long as the server allows
+ * @param cluster the ComputeCluster that runs the queries; empty: the default
  */
-record ClientSession(String namespace, long timeoutMillis) {
+record ClientSession(String namespace, long timeoutMillis, String cluster) {
+  ClientSession withCluster(String name) {
+    return new ClientSession(namespace, timeoutMillis, name);
+  }
 
   /**
    * A time such as {@code 90s} or {@code 1h30m}; 0 for null.

@@ -110,8 +110,9 @@ final class PreparedStatements {
       return bound.columns();
     }
 
-    StatementTicket ticket() {
-      return StatementTicket.of(sql, session, bound.parameters());
+    /** It runs on the cluster that is selected at execution, not at preparation. */
+    StatementTicket ticket(String cluster) {
+      return StatementTicket.of(sql, session.withCluster(cluster), bound.parameters());
     }
 
     private boolean belongsTo(Caller caller) {

@@ -57,6 +57,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlProducer implements FlightSqlProducer {
   private static final String OPTION_SCHEMA = "schema";
   private static final String OPTION_CATALOG = "catalog";
+  private static final String OPTION_CLUSTER = "cluster";
 
   private final StatementCalls statements;
   private final CatalogCalls catalog;
@@ -79,7 +80,8 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoStatement(
       CommandStatementQuery command, CallContext context, FlightDescriptor descriptor) {
-    return statements.info(caller(context), command.getQuery(), session(context), descriptor);
+    return statements.info(
+        caller(context), command.getQuery(), SessionMiddleware.of(context), descriptor);
   }
 
   @Override
@@ -103,7 +105,7 @@ final class SqlProducer implements FlightSqlProducer {
       FlightStream rows,
       StreamListener<PutResult> answer) {
     Caller caller = caller(context);
-    ClientSession session = session(context);
+    SessionMiddleware session = SessionMiddleware.of(context);
     return () -> answerCount(statements.update(caller, command.getQuery(), session), answer);
   }
 
@@ -143,7 +145,10 @@ final class SqlProducer implements FlightSqlProducer {
   public FlightInfo getFlightInfoPreparedStatement(
       CommandPreparedStatementQuery command, CallContext context, FlightDescriptor descriptor) {
     return statements.preparedInfo(
-        caller(context), command.getPreparedStatementHandle(), descriptor);
+        caller(context),
+        command.getPreparedStatementHandle(),
+        SessionMiddleware.of(context),
+        descriptor);
   }
 
   @Override
@@ -158,7 +163,8 @@ final class SqlProducer implements FlightSqlProducer {
       CommandPreparedStatementQuery command, CallContext context, ServerStreamListener listener) {
     Caller caller = caller(context);
     ByteString handle = command.getPreparedStatementHandle();
-    statements.stream(caller, statements.preparedTicket(caller, handle), listener);
+    statements.stream(
+        caller, statements.preparedTicket(caller, handle, SessionMiddleware.of(context)), listener);
   }
 
   @Override
@@ -181,9 +187,11 @@ final class SqlProducer implements FlightSqlProducer {
       FlightStream rows,
       StreamListener<PutResult> answer) {
     Caller caller = caller(context);
+    SessionMiddleware session = SessionMiddleware.of(context);
     return () ->
         answerCount(
-            statements.updatePrepared(caller, command.getPreparedStatementHandle(), rows), answer);
+            statements.updatePrepared(caller, command.getPreparedStatementHandle(), session, rows),
+            answer);
   }
 
   // Cancelling
@@ -216,7 +224,7 @@ final class SqlProducer implements FlightSqlProducer {
         .getSessionOptions()
         .forEach(
             (name, value) -> {
-              ErrorValue error = setOption(name, value, SessionMiddleware.of(context));
+              ErrorValue error = setOption(name, value, context);
               if (error != null) {
                 errors.put(name, new SetSessionOptionsResult.Error(error));
               }
@@ -237,6 +245,10 @@ final class SqlProducer implements FlightSqlProducer {
     if (schema != null) {
       options.put(OPTION_SCHEMA, SessionOptionValueFactory.makeSessionOptionValue(schema));
     }
+    String cluster = SessionMiddleware.of(context).cluster();
+    if (!cluster.isEmpty()) {
+      options.put(OPTION_CLUSTER, SessionOptionValueFactory.makeSessionOptionValue(cluster));
+    }
     listener.onNext(new GetSessionOptionsResult(options));
     listener.onCompleted();
   }
@@ -247,6 +259,7 @@ final class SqlProducer implements FlightSqlProducer {
       CallContext context,
       StreamListener<CloseSessionResult> listener) {
     SessionMiddleware.of(context).setSchema(null);
+    SessionMiddleware.of(context).setCluster("");
     listener.onNext(new CloseSessionResult(CloseSessionResult.Status.CLOSED));
     listener.onCompleted();
   }
@@ -408,8 +421,9 @@ final class SqlProducer implements FlightSqlProducer {
     answer.onCompleted();
   }
 
-  private static @Nullable ErrorValue setOption(
-      String name, SessionOptionValue value, SessionMiddleware session) {
+  private @Nullable ErrorValue setOption(
+      String name, SessionOptionValue value, CallContext context) {
+    SessionMiddleware session = SessionMiddleware.of(context);
     String text = value.acceptVisitor(new TextOption());
     return switch (name) {
       case OPTION_SCHEMA -> {
@@ -417,6 +431,18 @@ final class SqlProducer implements FlightSqlProducer {
           yield ErrorValue.INVALID_VALUE;
         }
         session.setSchema(text);
+        yield null;
+      }
+      case OPTION_CLUSTER -> {
+        if (text == null && !value.isEmpty()) {
+          yield ErrorValue.INVALID_VALUE;
+        }
+        if (text == null || text.isEmpty()) {
+          session.setCluster("");
+        } else {
+          // Fails the whole call: an ErrorValue could not list the existing clusters.
+          statements.useCluster(caller(context), text, session);
+        }
         yield null;
       }
       case OPTION_CATALOG -> CatalogCalls.CATALOG.equals(text) ? null : ErrorValue.INVALID_VALUE;

@@ -9,9 +9,12 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.command.CommandParser;
+import dev.weir.engine.command.UseClusterCommand;
 import dev.weir.engine.flight.PreparedStatements.PreparedStatement;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.result.SqlTypes;
+import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.upload.CopyStatement;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -69,10 +72,13 @@ final class StatementCalls {
   }
 
   /** Describes a statement and says how to fetch its result; a change is made at once. */
-  FlightInfo info(Caller caller, String sql, ClientSession session, FlightDescriptor descriptor) {
+  FlightInfo info(
+      Caller caller, String sql, SessionMiddleware client, FlightDescriptor descriptor) {
+    ClientSession session = client.session();
     QueryRequest request = request(caller, sql, session, List.of());
-    if (!StatementKind.answersRows(gateway.kind(request))) {
-      return changed(update(request), descriptor);
+    String kind = gateway.kind(request);
+    if (!StatementKind.answersRows(kind)) {
+      return changed(execute(request, kind, client), descriptor);
     }
     StatementTicket ticket = StatementTicket.of(sql, session, new byte[0]);
     RunningStatements.Run ahead = runAhead(caller, ticket);
@@ -87,14 +93,17 @@ final class StatementCalls {
   }
 
   /** Says how to fetch the result of a prepared statement with the parameters bound last. */
-  FlightInfo preparedInfo(Caller caller, ByteString handle, FlightDescriptor descriptor) {
+  FlightInfo preparedInfo(
+      Caller caller, ByteString handle, SessionMiddleware client, FlightDescriptor descriptor) {
     PreparedStatement statement = prepared.find(handle, caller);
-    if (!StatementKind.answersRows(statement.description().kind())) {
-      List<@Nullable Object> parameters =
-          Parameters.unpack(statement.ticket().parameters(), allocator);
-      return changed(update(request(caller, statement, parameters)), descriptor);
+    StatementTicket ticket = statement.ticket(client.cluster());
+    String kind = statement.description().kind();
+    if (!StatementKind.answersRows(kind)) {
+      List<@Nullable Object> parameters = Parameters.unpack(ticket.parameters(), allocator);
+      return changed(
+          execute(request(caller, ticket.sql(), ticket.session(), parameters), kind, client),
+          descriptor);
     }
-    StatementTicket ticket = statement.ticket();
     var unused = runAhead(caller, ticket);
     return info(ticket, SqlTypes.schemaOf(statement.columns()), descriptor);
   }
@@ -110,8 +119,8 @@ final class StatementCalls {
   }
 
   /** The ticket for a prepared statement whose client fetches by its handle. */
-  StatementTicket preparedTicket(Caller caller, ByteString handle) {
-    return prepared.find(handle, caller).ticket();
+  StatementTicket preparedTicket(Caller caller, ByteString handle, SessionMiddleware client) {
+    return prepared.find(handle, caller).ticket(client.cluster());
   }
 
   /**
@@ -178,19 +187,45 @@ final class StatementCalls {
   }
 
   /** Runs a statement and answers how many rows it changed. */
-  long update(Caller caller, String sql, ClientSession session) {
-    return update(request(caller, sql, session, List.of()));
+  long update(Caller caller, String sql, SessionMiddleware client) {
+    QueryRequest request = request(caller, sql, client.session(), List.of());
+    return execute(request, gateway.kind(request), client);
+  }
+
+  /**
+   * Selects the cluster of the client's later calls.
+   *
+   * @throws WeirException BAD_REQUEST for an unknown cluster, or a client that stores no cookies
+   */
+  void useCluster(Caller caller, String name, SessionMiddleware client) {
+    long unused = update(caller, "USE CLUSTER " + SqlText.string(name), client);
+  }
+
+  /** Runs a statement that returns no rows; USE CLUSTER changes the client's session. */
+  private long execute(QueryRequest request, String kind, SessionMiddleware client) {
+    if (!kind.equals(UseClusterCommand.KIND)) {
+      return update(request);
+    }
+    client.requireCookies();
+    long rows = update(request);
+    if (CommandParser.parse(request.sql()).orElseThrow() instanceof UseClusterCommand use) {
+      client.setCluster(use.cluster());
+    }
+    return rows;
   }
 
   /**
    * Runs a prepared statement for each row of parameters, in one commit where that comes to the
    * same, or once when there are none.
    */
-  long updatePrepared(Caller caller, ByteString handle, FlightStream rows) {
+  long updatePrepared(
+      Caller caller, ByteString handle, SessionMiddleware client, FlightStream rows) {
     PreparedStatement statement = prepared.find(handle, caller);
-    QueryRequest request = request(caller, statement, List.of());
+    QueryRequest request =
+        request(
+            caller, statement.sql(), statement.session().withCluster(client.cluster()), List.of());
     if (!rows.next() || rows.getRoot().getFieldVectors().isEmpty()) {
-      return update(request);
+      return execute(request, statement.description().kind(), client);
     }
     VectorSchemaRoot batch = rows.getRoot();
     requireAll(statement, batch);
@@ -308,7 +343,7 @@ final class StatementCalls {
         List.of(),
         session.namespace().isEmpty() ? null : session.namespace(),
         Origin.of(Origin.Kind.FLIGHT_SQL),
-        null,
+        session.cluster().isEmpty() ? null : session.cluster(),
         null,
         session.timeoutMillis(),
         0,

@@ -49,6 +49,9 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
         out.write(part);
       }
       out.writeLong(session.timeoutMillis());
+      byte[] cluster = utf8(session.cluster());
+      out.writeInt(cluster.length);
+      out.write(cluster);
     } catch (IOException impossible) {
       throw new IllegalStateException(impossible);
     }
@@ -65,9 +68,11 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
       String sql = text(part(in));
       String namespace = text(part(in));
       byte[] parameters = part(in);
-      // A gateway of an earlier release ends here.
+      // Tickets of earlier releases lack the remaining fields.
       long timeoutMillis = in.available() == 0 ? 0 : in.readLong();
-      return new StatementTicket(id, sql, new ClientSession(namespace, timeoutMillis), parameters);
+      String cluster = in.available() == 0 ? "" : text(part(in));
+      return new StatementTicket(
+          id, sql, new ClientSession(namespace, timeoutMillis, cluster), parameters);
     } catch (IOException malformed) {
       throw malformed(malformed);
     }

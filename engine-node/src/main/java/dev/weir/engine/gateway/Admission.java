@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class Admission {
-  private final IntSupplier runningMax;
-  private final int queuedMax;
-  private final String cluster;
+  private final Supplier<ClusterLimits> limits;
+  private final IntSupplier nodes;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Deque<Waiter>> waiting = new LinkedHashMap<>();
   private final Set<Object> answers = new HashSet<>();
@@ -52,20 +53,30 @@ public final class Admission {
     }
   }
 
+  /** Admission with fixed limits. */
   public Admission(int runningMax, int queuedMax) {
-    this(() -> runningMax, queuedMax, "");
+    this(fixed(runningMax, queuedMax), () -> 1);
   }
 
   /**
-   * One whose size changes.
+   * Admission to a cluster. Both suppliers are called under the lock and must not block; call
+   * {@link #changed} when the capacity grows.
    *
-   * @param runningMax asked often; {@link #changed} is to be called when it grows
-   * @param cluster for messages
+   * @param nodes that accept queries
    */
-  public Admission(IntSupplier runningMax, int queuedMax, String cluster) {
-    this.runningMax = runningMax;
-    this.queuedMax = queuedMax;
-    this.cluster = cluster;
+  public Admission(Supplier<ClusterLimits> limits, IntSupplier nodes) {
+    this.limits = limits;
+    this.nodes = nodes;
+  }
+
+  private static Supplier<ClusterLimits> fixed(int runningMax, int queuedMax) {
+    ClusterLimits limits =
+        new ClusterLimits("", null, new EngineConfig.Admission(runningMax, queuedMax, 0));
+    return () -> limits;
+  }
+
+  private int runningMax() {
+    return limits.get().concurrentQueriesMax() * nodes.getAsInt();
   }
 
   /** Lets in who may run now. */
@@ -91,15 +102,18 @@ public final class Admission {
     lock.lockInterruptibly();
     try {
       used = true;
-      boolean full = queued >= queuedMax;
+      ClusterLimits cluster = limits.get();
+      boolean full = queued >= cluster.queueMax();
       // While there is room, all who wait do so for an equal query.
-      if (running < runningMax.getAsInt() && (full || !isBeingMade(answer))) {
+      if (running < runningMax() && (full || !isBeingMade(answer))) {
         return admit(answer);
       }
       if (full) {
         throw new WeirException(
             ErrorCode.QUEUE_FULL,
-            queued + " queries are waiting, which is the limit",
+            queued
+                + " queries are waiting, which is the limit"
+                + (cluster.definition() == null ? "" : " set by " + cluster.field("queueMax")),
             "Try again in a moment, or give the cluster more nodes.");
       }
       return await(principal, new Waiter(lock.newCondition(), answer), nanosLeft);
@@ -154,16 +168,21 @@ public final class Admission {
   }
 
   private WeirException late() {
-    int places = runningMax.getAsInt();
+    int places = runningMax();
+    ClusterLimits cluster = limits.get();
     return places == 0
         ? new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
-            "the deadline passed while the query waited for a compute node of cluster " + cluster,
+            "the deadline passed while the query waited for a compute node of cluster "
+                + cluster.name(),
             "Look at the cluster's status: it has no node that takes queries. Or allow more time.")
         : new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
             "the deadline passed while the query waited for a place among " + places,
-            "Try again when the cluster is less busy, or allow more time.");
+            "Try again when the cluster is less busy, or "
+                + (cluster.definition() == null
+                    ? "allow more time."
+                    : "raise " + cluster.field("concurrentQueriesMax") + "."));
   }
 
   private void forget(String principal, Waiter waiter) {
@@ -175,7 +194,7 @@ public final class Admission {
 
   /** Gives places to those who may have one, the next principal first. Under the lock. */
   private void admitWaiting() {
-    while (running < runningMax.getAsInt()) {
+    while (running < runningMax()) {
       Map.Entry<String, Waiter> next = next();
       if (next == null) {
         return;

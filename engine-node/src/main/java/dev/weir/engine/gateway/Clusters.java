@@ -5,6 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The clusters whose queries a gateway takes. Thread-safe. */
 public interface Clusters extends AutoCloseable {
+  /** Upper bound on the statements that run or wait in one gateway; each occupies a thread. */
+  int THREADS_MAX = 10_000;
+
+  /** The names and limits of the clusters. */
+  ClusterDefinitions definitions();
 
   /**
    * The cluster that a query names.

@@ -51,6 +51,9 @@ final class LimitedSink implements BatchSink {
   public void batch(VectorSchemaRoot batch) throws IOException {
     query.stopper().check();
     int count = batch.getRowCount();
+    // A request may ask for a truncated result; the cluster's limit never truncates.
+    LimitErrors.checkRows(
+        query.limits(), rowsMax > 0 ? Math.min(rows + count, rowsMax) : rows + count);
     if (rowsMax > 0 && rows + count > rowsMax) {
       int kept = (int) (rowsMax - rows);
       if (kept > 0) {

@@ -63,6 +63,7 @@ public final class LocalRunner implements StatementRunner {
     }
     try (session) {
       try {
+        session.claim(task.cluster());
         watcher.stopper().enterSession(session::cancel);
         watcher.planned(PlanTotals.of(session.plan()), session::percent);
         if (task.statement().mode() != Dialect.Mode.RUN) {

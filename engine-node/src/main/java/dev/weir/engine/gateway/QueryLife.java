@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
@@ -12,6 +13,7 @@ import dev.weir.engine.command.CommandResult;
 import dev.weir.engine.command.CommandRunner;
 import dev.weir.engine.command.SetCommand;
 import dev.weir.engine.command.ShowCommand;
+import dev.weir.engine.command.UseClusterCommand;
 import dev.weir.engine.duck.DuckSession;
 import dev.weir.engine.duck.DuckSessions;
 import dev.weir.engine.duck.SessionDescription;
@@ -30,6 +32,7 @@ import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +46,10 @@ import org.jspecify.annotations.Nullable;
 final class QueryLife implements AutoCloseable {
   /** Nodes that may be lost under one query. */
   private static final int NODES_LOST_MAX = 2;
+
+  /** Clients that apply USE CLUSTER to their later statements. */
+  private static final Set<Origin.Kind> SESSION_ORIGINS =
+      Set.of(Origin.Kind.CLI, Origin.Kind.CONSOLE, Origin.Kind.FLIGHT_SQL);
 
   private final EngineConfig config;
   private final Statements statements;
@@ -79,7 +86,9 @@ final class QueryLife implements AutoCloseable {
     this.spool = spool;
     this.cache =
         new ResultCache(
-            config.caches().resultBytesMax(), config.caches().resultEntryBytesMax(), shared);
+            clusters.definitions()::resultCacheBytesMax,
+            config.caches().resultEntryBytesMax(),
+            shared);
     this.allocator = allocator;
     this.deadlines = deadlines;
   }
@@ -109,7 +118,7 @@ final class QueryLife implements AutoCloseable {
     }
     long rowsMax = rowsMax(context, sink != null);
     ResultKey key =
-        isCacheable(context, statement, resolution)
+        cache.isEnabled() && isCacheable(context, statement, resolution)
             ? ResultKey.of(statement, context, resolution, rowsMax)
             : null;
     ResultCache.Entry known = key == null ? null : cache.load(key);
@@ -119,7 +128,8 @@ final class QueryLife implements AutoCloseable {
       return;
     }
     StatementTask task =
-        new StatementTask(context, statement, resolution, explainThreads.find(context.caller()));
+        new StatementTask(
+            context, statement, resolution, explainThreads.find(context.caller()), null);
     ScheduledFuture<?> deadline = armDeadline(query);
     try {
       int lost = 0;
@@ -153,7 +163,7 @@ final class QueryLife implements AutoCloseable {
         hit(query, made, sink);
         return;
       }
-      StoredResult stored = run(query, cluster.runner(), task, sink, rowsMax, key != null);
+      StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
       if (key != null && stored != null) {
         cache.put(key, stored, query.meter().stats());
       }
@@ -189,6 +199,13 @@ final class QueryLife implements AutoCloseable {
   }
 
   private void hit(TrackedQuery query, ResultCache.Entry known, @Nullable BatchSink sink) {
+    try {
+      // The result may have been cached by another cluster, or before the limit was lowered.
+      LimitErrors.checkRows(query.limits(), known.result().rowCount());
+    } catch (WeirException e) {
+      known.result().close();
+      throw e;
+    }
     query.meter().hit(known.stats());
     if (sink == null) {
       query.succeed(known.result());
@@ -206,14 +223,26 @@ final class QueryLife implements AutoCloseable {
   /** The result with a reference for the caller; null when it was streamed and is not kept. */
   private @Nullable StoredResult run(
       TrackedQuery query,
-      StatementRunner runner,
+      Cluster cluster,
       StatementTask task,
       @Nullable BatchSink sink,
       long rowsMax,
       boolean keep)
       throws NodeLostException {
-    QueryRun run = new QueryRun(query, runner, task, rowsMax, config.statement().columnsMax());
-    return sink == null ? spooled(query, run) : streamed(query, run, sink, keep);
+    // Not the limits of the time of submission: a node adopts those of its latest task.
+    ClusterLimits limits = clusters.definitions().limits(cluster.name());
+    QueryRun run =
+        new QueryRun(
+            query,
+            cluster.runner(),
+            task.withCluster(limits.definition()),
+            rowsMax,
+            config.statement().columnsMax());
+    try {
+      return sink == null ? spooled(query, run) : streamed(query, run, sink, keep);
+    } catch (WeirException e) {
+      throw LimitErrors.withMemory(e, limits);
+    }
   }
 
   private StoredResult spooled(TrackedQuery query, QueryRun run) throws NodeLostException {
@@ -266,6 +295,9 @@ final class QueryLife implements AutoCloseable {
   }
 
   private CommandResult runCommand(TrackedQuery query, Command command) {
+    if (command instanceof UseClusterCommand use) {
+      return useCluster(use, query.context());
+    }
     try {
       query.stopper().enterWait();
       return commands.run(
@@ -288,6 +320,19 @@ final class QueryLife implements AutoCloseable {
     } finally {
       query.stopper().leaveWait();
     }
+  }
+
+  /** Only validates the name: the gateway has no sessions, the client applies the choice. */
+  private CommandResult useCluster(UseClusterCommand use, QueryContext context) {
+    if (!SESSION_ORIGINS.contains(context.origin().kind())) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "USE CLUSTER needs a session, and this request has none",
+          "Name the cluster in the field 'cluster' of the request, or in spec.computeClusterRef of the resource.");
+    }
+    String name = clusters.definitions().resolve(use.cluster());
+    return new CommandResult(
+        List.of(new ResultColumn("cluster", "VARCHAR", false)), List.of(List.of(name)), -1);
   }
 
   /**

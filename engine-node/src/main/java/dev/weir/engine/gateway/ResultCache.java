@@ -9,6 +9,7 @@ import dev.weir.contracts.query.QueryStats;
 import dev.weir.engine.result.SharedResults;
 import dev.weir.engine.result.StoredResult;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,19 +33,24 @@ final class ResultCache {
     }
   }
 
+  private final LongSupplier bytesMax;
   private final long entryBytesMax;
   private final @Nullable SharedResults shared;
   private final Cache<ResultKey, Entry> entries;
+  private volatile long appliedBytesMax;
 
   /**
+   * @param bytesMax may change at any time; 0 disables the cache
    * @param shared with other gateways; null: there are none
    */
-  ResultCache(long bytesMax, long entryBytesMax, @Nullable SharedResults shared) {
+  ResultCache(LongSupplier bytesMax, long entryBytesMax, @Nullable SharedResults shared) {
+    this.bytesMax = bytesMax;
+    this.appliedBytesMax = bytesMax.getAsLong();
     this.entryBytesMax = entryBytesMax;
     this.shared = shared;
     this.entries =
         Caffeine.newBuilder()
-            .maximumWeight(bytesMax)
+            .maximumWeight(appliedBytesMax)
             .<ResultKey, Entry>weigher(
                 (key, entry) ->
                     (int) Math.min(Integer.MAX_VALUE, entry.result().bytes() + ENTRY_BYTES))
@@ -55,6 +61,22 @@ final class ResultCache {
                   }
                 })
             .build();
+  }
+
+  /**
+   * Whether results are cached. Applies a changed size first, evicting entries that no longer fit.
+   */
+  boolean isEnabled() {
+    if (bytesMax.getAsLong() != appliedBytesMax) {
+      resize();
+    }
+    return appliedBytesMax > 0;
+  }
+
+  private synchronized void resize() {
+    appliedBytesMax = bytesMax.getAsLong();
+    entries.policy().eviction().orElseThrow().setMaximum(appliedBytesMax);
+    entries.cleanUp();
   }
 
   /** The entry, from wherever it is, with a reference for the caller, or null. */
@@ -92,7 +114,7 @@ final class ResultCache {
 
   /** Keeps a result, with a reference of its own, when it is small enough. */
   void put(ResultKey key, StoredResult result, QueryStats stats) {
-    if (result.bytes() <= entryBytesMax) {
+    if (result.bytes() <= entryBytesMax()) {
       entries.put(key, new Entry(result.retain(), stats));
       if (shared != null && stats.runMicros() >= DEAR_MICROS) {
         shared.offer(key.name(), result, stats);
@@ -102,7 +124,7 @@ final class ResultCache {
 
   /** How large a result may be to be kept. */
   long entryBytesMax() {
-    return entryBytesMax;
+    return Math.min(entryBytesMax, appliedBytesMax);
   }
 
   /** Lets go of everything. */

@@ -1,7 +1,6 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
-import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -12,6 +11,8 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.engine.command.CommandRunner;
+import dev.weir.engine.command.UseClusterCommand;
+import dev.weir.engine.command.run.ClusterDirectory;
 import dev.weir.engine.duck.DuckSessions;
 import dev.weir.engine.lineage.StatementUse;
 import dev.weir.engine.lineage.UseLog;
@@ -23,10 +24,8 @@ import dev.weir.engine.sql.StatementParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,7 +49,6 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   /** The longest time that a query of a job may take. */
   private static final long JOB_MILLIS_MAX = Duration.ofHours(24).toMillis();
 
-  private final EngineConfig config;
   private final QueryLife life;
   private final QueryRegistry registry;
   private final Statements statements;
@@ -58,7 +56,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final EngineMetrics metrics;
   private final UseLog uses = new UseLog();
   private final ScheduledExecutorService timer;
-  private final ExecutorService workers;
+  private final ThreadPoolExecutor workers;
 
   /**
    * Starts the gateway of a node.
@@ -93,18 +91,17 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             config, statements, sessions, clusters, commands, spool, shared, allocator, timer);
     QueryRegistry registry =
         new QueryRegistry(history, config.result().keptMax(), config.result().keepMillis());
-    return new SqlGateway(config, life, registry, statements, clusters, metrics, timer);
+    return new SqlGateway(life, registry, statements, clusters, metrics, timer);
   }
 
   private SqlGateway(
-      EngineConfig config,
       QueryLife life,
       QueryRegistry registry,
       Statements statements,
       Clusters clusters,
       EngineMetrics metrics,
       ScheduledExecutorService timer) {
-    this.config = config;
+
     this.life = life;
     this.registry = registry;
     this.statements = statements;
@@ -129,6 +126,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public QueryHandle submit(QueryRequest request) {
     TrackedQuery query = track(request);
     try {
+      workers.setMaximumPoolSize(clusters.threadsMax());
       workers.execute(() -> live(query, null));
       return query;
     } catch (RejectedExecutionException e) {
@@ -166,11 +164,15 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   private TrackedQuery track(QueryRequest request) {
-    checkRequest(request);
+    ClusterLimits limits = check(request);
     StatementUse use = new StatementUse();
     TrackedQuery query =
         new TrackedQuery(
-            context(request), new Stopper(timer), use, last -> note(request.caller(), last, use));
+            context(request, limits),
+            limits,
+            new Stopper(timer),
+            use,
+            last -> note(request.caller(), last, use));
     registry.add(query);
     return query;
   }
@@ -186,23 +188,35 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     }
   }
 
-  private QueryContext context(QueryRequest request) {
-    long limit = longestMillis(request);
+  /** The request of the context names the effective cluster, also if the client named none. */
+  private QueryContext context(QueryRequest request, ClusterLimits limits) {
+    long limit = longestMillis(request, limits);
     long asked = request.timeoutMillis();
     Instant now = Instant.now();
     long millis = asked <= 0 ? limit : Math.min(asked, limit);
-    return new QueryContext(QueryIds.next(), request, now, now.plusMillis(millis));
+    return new QueryContext(
+        QueryIds.next(), request.withCluster(limits.name()), now, now.plusMillis(millis));
   }
 
   /** Nobody waits for a job, so it may take longer than what people run. */
-  private long longestMillis(QueryRequest request) {
-    long limit = config.admission().timeoutMillisMax();
+  private static long longestMillis(QueryRequest request, ClusterLimits limits) {
+    long limit = limits.timeoutMillis();
     return request.origin().kind() == Origin.Kind.JOB ? Math.max(limit, JOB_MILLIS_MAX) : limit;
   }
 
-  private void checkRequest(QueryRequest request) {
+  /** Validates a request and returns the limits of its cluster. */
+  private ClusterLimits check(QueryRequest request) {
     statements.checkSize(request.sql());
-    var unused = clusters.find(request.cluster());
+    ClusterDefinitions definitions = clusters.definitions();
+    try {
+      return definitions.limits(definitions.resolve(request.cluster()));
+    } catch (WeirException unknown) {
+      // A session whose cluster was deleted must still be able to select another.
+      if (UseClusterCommand.KIND.equals(life.kind(request.sql()))) {
+        return definitions.limits(definitions.resolve(null));
+      }
+      throw unknown;
+    }
   }
 
   /** The life of a query on this thread, whose end is always a final state. */
@@ -213,7 +227,13 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       WeirException reason = query.stopper().reason();
       // Whoever cancels is told that nothing happened, unless that is not known.
       boolean undecided = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
-      query.fail(withLimit(query.context(), reason == null || undecided ? e : reason));
+      QueryContext context = query.context();
+      query.fail(
+          LimitErrors.withTimeout(
+              reason == null || undecided ? e : reason,
+              context,
+              query.limits(),
+              longestMillis(context.request(), query.limits())));
     } catch (Throwable e) {
       // Whatever it is, the query must end and the process must live.
       LOG.log(System.Logger.Level.ERROR, "query.defect query=" + query.id(), e);
@@ -227,34 +247,6 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       query.stopper().end();
       registry.end(query);
     }
-  }
-
-  /** The failure of a statement that took too long, with the limit that it met and who sets it. */
-  private WeirException withLimit(QueryContext context, WeirException failure) {
-    if (failure.code() != ErrorCode.DEADLINE_EXCEEDED
-        || Instant.now().isBefore(context.deadline())) {
-      return failure;
-    }
-    long longest = longestMillis(context.request());
-    long asked = context.request().timeoutMillis();
-    String limit =
-        asked > 0 && asked < longest
-            ? "Its request gave it " + text(asked) + "; it may ask for up to " + text(longest) + "."
-            : "No statement may take longer than "
-                + text(longest)
-                + " here: the server's setting "
-                + PodEnvironment.STATEMENT_TIMEOUT
-                + " says so.";
-    return new WeirException(
-        failure.code(),
-        String.valueOf(failure.getMessage()),
-        failure.hint() == null ? limit : limit + " " + failure.hint(),
-        failure);
-  }
-
-  /** As the setting is written, such as {@code 1h30m} or {@code 0.2s}. */
-  private static String text(long millis) {
-    return Duration.ofMillis(millis).toString().substring(2).toLowerCase(Locale.ROOT);
   }
 
   private void tellFollowers() {
@@ -278,13 +270,27 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
   @Override
   public StatementDescription describe(QueryRequest request) {
-    checkRequest(request);
-    return life.describe(context(request));
+    return life.describe(context(request, check(request)));
   }
 
   /** What is asked of each cluster now. */
   public List<Demand> demand() {
     return demand(clusters);
+  }
+
+  /** The state of every cluster of the warehouse, sorted by name. May call meta. */
+  public List<ClusterDirectory.Cluster> clusters() {
+    return clusters.definitions().names().stream()
+        .map(name -> clusters.find(name).demand())
+        .map(
+            demand ->
+                new ClusterDirectory.Cluster(
+                    demand.cluster(),
+                    demand.nodes(),
+                    demand.nodes() > 0 ? "Running" : "Suspended",
+                    demand.running(),
+                    demand.queued()))
+        .toList();
   }
 
   /** Statements that were taken and have not ended, commands too. */

@@ -29,6 +29,7 @@ final class TrackedQuery implements QueryHandle {
   private static final int SQL_CHARS_MAX = 10_000;
 
   private final QueryContext context;
+  private final ClusterLimits limits;
   private final String shownSql;
   private final QueryMeter meter = new QueryMeter();
   private final StatementUse use;
@@ -62,8 +63,13 @@ final class TrackedQuery implements QueryHandle {
    *     noted. Must not fail
    */
   TrackedQuery(
-      QueryContext context, Stopper stopper, StatementUse use, Consumer<QueryStatus> ended) {
+      QueryContext context,
+      ClusterLimits limits,
+      Stopper stopper,
+      StatementUse use,
+      Consumer<QueryStatus> ended) {
     this.context = context;
+    this.limits = limits;
     this.use = use;
     this.stopper = stopper;
     this.ended = ended;
@@ -73,6 +79,11 @@ final class TrackedQuery implements QueryHandle {
 
   QueryContext context() {
     return context;
+  }
+
+  /** The limits of its cluster at the time of submission. */
+  ClusterLimits limits() {
+    return limits;
   }
 
   QueryMeter meter() {

@@ -169,6 +169,8 @@ class CommandParserTest {
         "SHOW PARTITIONS FROM t | SHOW PARTITIONS",
         "SHOW USERS | SHOW USERS",
         "SHOW CLUSTERS | SHOW CLUSTERS",
+        "USE CLUSTER \"ad-hoc\" | USE CLUSTER",
+        "SET SESSION cluster TO small | USE CLUSTER",
         "DROP VIEW IF EXISTS v | DROP VIEW",
         "ALTER TABLE t RENAME a TO b | ALTER TABLE",
         "ALTER TABLE t ADD COLUMN a INTEGER COMMENT 'x' | ALTER TABLE",

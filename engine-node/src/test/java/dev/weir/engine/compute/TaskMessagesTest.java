@@ -38,7 +38,7 @@ class TaskMessagesTest {
     QueryContext context = new QueryContext("q-1", request, now, now.plusSeconds(60));
     Resolution nothing = new Resolution(Map.of(), Pin.at(request.asOf()));
     return TaskMessages.context(
-        TaskMessages.message(new StatementTask(context, null, nothing, 3), NEIGHBOUR));
+        TaskMessages.message(new StatementTask(context, null, nothing, 3, null), NEIGHBOUR));
   }
 
   @Test

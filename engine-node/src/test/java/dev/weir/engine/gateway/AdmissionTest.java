@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.ArrayList;
@@ -140,7 +141,10 @@ class AdmissionTest {
   @Test
   void shouldHoldQueriesUntilThereIsANode() throws Exception {
     AtomicInteger places = new AtomicInteger();
-    Admission admission = new Admission(places::get, 10, "small");
+    Admission admission =
+        new Admission(
+            () -> new ClusterLimits("small", null, new EngineConfig.Admission(1, 10, 0)),
+            places::get);
     FutureTask<Boolean> held =
         new FutureTask<>(
             () -> {

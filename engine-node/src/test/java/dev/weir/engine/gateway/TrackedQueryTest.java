@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -81,6 +82,7 @@ class TrackedQueryTest {
         QueryRequest.of(ann, "SELECT 1", new Origin(Origin.Kind.REST, null, null));
     Instant now = Instant.now();
     QueryContext context = new QueryContext("q", request, now, now.plusSeconds(1));
-    return new TrackedQuery(context, new Stopper(timer), new StatementUse(), last -> {});
+    ClusterLimits limits = new ClusterLimits("default", null, new EngineConfig.Admission(1, 1, 1));
+    return new TrackedQuery(context, limits, new Stopper(timer), new StatementUse(), last -> {});
   }
 }

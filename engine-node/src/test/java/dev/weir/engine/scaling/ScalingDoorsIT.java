@@ -3,6 +3,7 @@ package dev.weir.engine.scaling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.keda.ExternalScalerGrpc;
 import dev.weir.contracts.keda.ExternalScalerGrpc.ExternalScalerBlockingStub;
@@ -17,6 +18,7 @@ import dev.weir.contracts.scaling.v1.DemandServiceGrpc;
 import dev.weir.contracts.scaling.v1.WatchDemandRequest;
 import dev.weir.engine.gateway.Admission;
 import dev.weir.engine.gateway.Cluster;
+import dev.weir.engine.gateway.ClusterLimits;
 import dev.weir.engine.gateway.StatementRunner;
 import dev.weir.engine.gateway.StatementTask;
 import dev.weir.engine.result.BatchSink;
@@ -41,7 +43,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ScalingDoorsIT {
   private final AtomicInteger nodes = new AtomicInteger(1);
-  private final Admission admission = new Admission(() -> 2 * nodes.get(), 10, "small");
+  private final Admission admission =
+      new Admission(
+          () -> new ClusterLimits("small", null, new EngineConfig.Admission(2, 10, 0)), nodes::get);
   private final ClusterWatch watch =
       new ClusterWatch(() -> List.of(new Cluster("small", admission, new NoRunner(), nodes::get)));
   private Server server;

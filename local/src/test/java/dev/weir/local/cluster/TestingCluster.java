@@ -6,8 +6,11 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
@@ -215,6 +218,27 @@ final class TestingCluster implements AutoCloseable {
         config("compute-" + compute.nodeId()),
         compute,
         new ComputeNode.Surroundings(store, io, meta(), () -> token, registry));
+  }
+
+  /** A compute node of another cluster. The caller closes it. */
+  ComputeNode computeOf(String cluster, String id) {
+    return ComputeNode.start(
+        config("compute-" + id).withCluster(cluster),
+        computeConfig(id),
+        new ComputeNode.Surroundings(store, io, meta(), () -> TOKEN, new CollectorRegistry()));
+  }
+
+  /** A cluster with generous limits. */
+  static ClusterDefinition.Builder definition(String name) {
+    return ClusterDefinition.newBuilder()
+        .setName(name)
+        .setConcurrentQueriesMax(RUNNING_MAX)
+        .setQueueMax(50);
+  }
+
+  /** Stores the warehouse's settings, and returns when they are in force. */
+  void store(WarehouseSettings settings) throws InterruptedException {
+    WarehouseSettingsCache.put(meta(), settings);
   }
 
   /** One that brings tables before anybody asks for them. */

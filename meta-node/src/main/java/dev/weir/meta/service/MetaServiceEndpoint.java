@@ -17,6 +17,7 @@ import dev.weir.contracts.meta.v1.DeleteRoleResponse;
 import dev.weir.contracts.meta.v1.DrainNodesRequest;
 import dev.weir.contracts.meta.v1.DrainNodesResponse;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
+import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.ListNodesResponse;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
@@ -33,6 +34,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
+import dev.weir.contracts.meta.v1.PutWarehouseSettingsResponse;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.RenewNodeResponse;
 import dev.weir.contracts.meta.v1.ResolveRequest;
@@ -40,6 +42,7 @@ import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.RevokeTokenRequest;
 import dev.weir.contracts.meta.v1.RevokeTokenResponse;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.raft.MetaGroup;
 import io.grpc.stub.StreamObserver;
@@ -60,6 +63,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private final RoleStore roles;
   private final UsageStore usage;
   private final NodeStore nodes;
+  private final SettingsStore settings;
   private final MetaGroup group;
 
   /** Over the parts that do the work. */
@@ -70,6 +74,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       RoleStore roles,
       UsageStore usage,
       NodeStore nodes,
+      SettingsStore settings,
       MetaGroup group) {
     this.directory = directory;
     this.resolver = resolver;
@@ -77,6 +82,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     this.roles = roles;
     this.usage = usage;
     this.nodes = nodes;
+    this.settings = settings;
     this.group = group;
   }
 
@@ -248,6 +254,20 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
           nodes.drain(request.getCluster(), request.getIdsList());
           return DrainNodesResponse.getDefaultInstance();
         });
+  }
+
+  @Override
+  public void putWarehouseSettings(
+      WarehouseSettings request, StreamObserver<PutWarehouseSettingsResponse> out) {
+    answer(
+        out,
+        () -> PutWarehouseSettingsResponse.newBuilder().setChanged(settings.put(request)).build());
+  }
+
+  @Override
+  public void getWarehouseSettings(
+      GetWarehouseSettingsRequest request, StreamObserver<WarehouseSettings> out) {
+    answer(out, settings::load);
   }
 
   @Override

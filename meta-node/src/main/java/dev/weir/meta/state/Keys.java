@@ -167,6 +167,11 @@ public final class Keys {
     return join(new byte[] {0, 'd'}, cluster.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** The settings of the warehouse and its clusters. */
+  public static byte[] warehouseSettings() {
+    return new byte[] {0, 's'};
+  }
+
   private static byte[] join(byte[] first, byte[] second) {
     return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }

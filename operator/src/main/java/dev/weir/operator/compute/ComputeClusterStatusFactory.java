@@ -1,9 +1,7 @@
 package dev.weir.operator.compute;
 
 import dev.weir.crds.cluster.ComputeCluster;
-import dev.weir.crds.cluster.ComputeClusterSpec;
 import dev.weir.crds.cluster.ComputeClusterStatus;
-import dev.weir.crds.cluster.QueryLimits;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
@@ -15,10 +13,8 @@ import dev.weir.operator.scaling.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -141,38 +137,7 @@ final class ComputeClusterStatusFactory {
   }
 
   private void accept() {
-    List<String> unused = unused(cluster.getSpec());
-    conditions.holds(
-        ConditionType.ACCEPTED,
-        Reason.VALID,
-        unused.isEmpty()
-            ? "the specification is valid"
-            : "the specification is valid; nothing acts on these fields in this version: "
-                + String.join(", ", unused));
-  }
-
-  private static List<String> unused(ComputeClusterSpec spec) {
-    List<String> unused = new ArrayList<>();
-    QueryLimits plain = new QueryLimits(null, null, null, null, null, null);
-    QueryLimits limits = spec.limits();
-    addUnlessSame(unused, "spec.limits.queueMax", limits.queueMax(), plain.queueMax());
-    addUnlessSame(
-        unused,
-        "spec.limits.statementTimeout",
-        limits.statementTimeout(),
-        plain.statementTimeout());
-    addUnlessSame(unused, "spec.limits.memory", limits.memory(), null);
-    addUnlessSame(unused, "spec.limits.spill", limits.spill(), null);
-    addUnlessSame(
-        unused, "spec.limits.resultRowsMax", limits.resultRowsMax(), plain.resultRowsMax());
-    return unused;
-  }
-
-  private static void addUnlessSame(
-      List<String> unused, String path, @Nullable Object given, @Nullable Object plain) {
-    if (!Objects.equals(given, plain)) {
-      unused.add(path);
-    }
+    conditions.holds(ConditionType.ACCEPTED, Reason.VALID, "the specification is valid");
   }
 
   private ComputeClusterStatus status(

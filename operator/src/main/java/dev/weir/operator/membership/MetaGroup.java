@@ -7,11 +7,13 @@ import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.Member;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.operator.part.Addresses;
 import dev.weir.operator.part.Addresses.HostPort;
 import dev.weir.operator.part.PartPass;
 import dev.weir.operator.part.WarehouseNames;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.HashSet;
 import java.util.List;
@@ -133,6 +135,44 @@ public final class MetaGroup {
               .changeMembers(request.build());
     } catch (StatusRuntimeException e) {
       throw MetaErrors.fromStatus(e);
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  /**
+   * Stores the settings that gateways and web servers read from meta.
+   *
+   * @param answers the members' statuses
+   * @return false if the call must be retried
+   */
+  public boolean putSettings(
+      WarehouseNames names,
+      PartPass pass,
+      Map<Integer, MemberAnswer> answers,
+      WarehouseSettings settings) {
+    if (answers.values().stream().allMatch(answer -> answer.leader().isEmpty())) {
+      return false;
+    }
+    ManagedChannel channel =
+        pass.channel(addresses.metaService(names, member(answers)), names.metaName()).build();
+    try {
+      var unused =
+          MetaServiceGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(STATUS_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .putWarehouseSettings(settings);
+      return true;
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        // An earlier release, whose gateways read the cluster names from a ConfigMap.
+        return true;
+      }
+      LOG.warn(
+          "settings not stored namespace={} warehouse={} status={}",
+          names.namespace(),
+          names.name(),
+          e.getStatus());
+      return false;
     } finally {
       channel.shutdownNow();
     }

@@ -56,6 +56,8 @@ final class DoorObjects {
     model.storage().into(pod);
     WeirPods.connections(pod, model.warehouse());
     List<HasMetadata> objects = new ArrayList<>();
+    // Gateways read the clusters from meta. These names serve images of earlier releases, and
+    // gateways that start before the settings are stored.
     objects.add(
         new ConfigMapBuilder()
             .withMetadata(model.metadata(WarehouseNames.GATEWAY, names.clusters()))

@@ -1,5 +1,7 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.crds.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.PartStatus;
 import dev.weir.crds.warehouse.PartsTls;
@@ -113,7 +115,8 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(ComputeCluster.class, Warehouse.class)
                 .withNamespacesInheritedFromController()
-                .withOnUpdateFilter((now, before) -> false) // only which there are matters
+                .withOnUpdateFilter(
+                    (now, before) -> !now.getSpec().limits().equals(before.getSpec().limits()))
                 .withSecondaryToPrimaryMapper(WarehouseReconciler::warehouseOf)
                 .build(),
             context));
@@ -151,11 +154,14 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
             : group.ask(names, pass.get(), Math.max(present, wanted));
     MembershipPlan membership = MembershipPlan.of(wanted, present, founded(warehouse), answers);
     Set<ComputeCluster> clusters = context.getSecondaryResources(ComputeCluster.class);
+    WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, clusters);
+    boolean settingsStored =
+        pass.isPresent() && group.putSettings(names, pass.get(), answers, settings);
     WarehouseModel model =
         new WarehouseModel(
             warehouse,
             config,
-            DefaultCluster.of(warehouse, clusters),
+            settings.getDefaultCluster(),
             clusters.stream().map(cluster -> cluster.getMetadata().getName()).sorted().toList(),
             membership.replicas(),
             membership.founded(),
@@ -189,7 +195,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
     return store(
         context,
         status.applied(model, objects, membership, waiting),
-        membership.settled() ? GROUP_SETTLED : GROUP_CHANGES);
+        membership.settled() && settingsStored ? GROUP_SETTLED : GROUP_CHANGES);
   }
 
   /** Pods for jobs: the fewest until there are some, then as the jobs want. */

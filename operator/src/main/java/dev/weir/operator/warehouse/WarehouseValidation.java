@@ -123,10 +123,6 @@ final class WarehouseValidation {
 
   /** Fields that are set and that nothing acts on in this version. */
   static List<String> unused(WarehouseSpec spec) {
-    WarehouseSpec plain =
-        new WarehouseSpec(
-            null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-            null, null);
     List<String> unused = new ArrayList<>();
     addIf(
         unused,
@@ -135,14 +131,6 @@ final class WarehouseValidation {
             && spec.search().managed() != null
             && spec.profile() == Profile.PRODUCTION);
     addIf(unused, "spec.auth.oidc", spec.auth().oidc() != null);
-    addIf(
-        unused,
-        "spec.auth.sessionLifetime",
-        !spec.auth().sessionLifetime().equals(plain.auth().sessionLifetime()));
-    addIf(
-        unused,
-        "spec.gateway.resultCacheBytesMax",
-        !spec.gateway().resultCacheBytesMax().equals(plain.gateway().resultCacheBytesMax()));
     return unused;
   }
 

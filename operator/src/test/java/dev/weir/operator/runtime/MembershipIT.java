@@ -2,12 +2,14 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.part.PartTls;
+import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.part.Addresses.HostPort;
@@ -148,6 +150,27 @@ class MembershipIT {
         .get()
         .getData()
         .getOrDefault("found", "");
+  }
+
+  @Test
+  void shouldStoreClustersAndTheirLimitsInMeta() throws Exception {
+    awaitReadyWith(1);
+    var cluster = client.resources(ComputeCluster.class).inNamespace(namespace).withName("default");
+
+    TestingResources.createCluster(client, "replicas", namespace);
+    Eventually.holds(
+        () ->
+            assertThat(catalog.settings().getClustersList())
+                .extracting(ClusterDefinition::getConcurrentQueriesMax)
+                .containsExactly(3));
+
+    cluster.patch(MERGE, "{\"spec\":{\"suspend\":true,\"limits\":{\"resultRowsMax\":5}}}");
+    Eventually.holds(
+        () -> assertThat(catalog.settings().getClusters(0).getResultRowsMax()).isEqualTo(5));
+
+    cluster.delete();
+    Eventually.holds(() -> assertThat(catalog.settings().getClustersList()).isEmpty());
+    assertThat(catalog.settings().getSessionLifetimeMillis()).isEqualTo(12 * 3_600_000L);
   }
 
   @Test

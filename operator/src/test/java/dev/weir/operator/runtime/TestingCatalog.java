@@ -1,6 +1,11 @@
 package dev.weir.operator.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.meta.MetaNode;
 import dev.weir.operator.part.Addresses.HostPort;
@@ -64,6 +69,13 @@ final class TestingCatalog implements AutoCloseable {
   synchronized List<String> peers(int ordinal) {
     MetaNode node = nodes.get(ordinal);
     return node == null ? List.of() : List.copyOf(node.status().peerIds());
+  }
+
+  /** The settings that the operator has stored. */
+  synchronized WarehouseSettings settings() {
+    assertThat(nodes).containsKey(0);
+    return MetaServiceGrpc.newBlockingStub(nodes.get(0).inProcessChannel())
+        .getWarehouseSettings(GetWarehouseSettingsRequest.getDefaultInstance());
   }
 
   /** How many members run. */

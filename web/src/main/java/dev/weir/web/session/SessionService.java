@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.SessionRepository;
@@ -28,7 +29,8 @@ public final class SessionService {
   private final Authenticator authenticator;
   private final AuditLog audit;
   private final InstantSource clock;
-  private final long lifetimeMillis;
+  private final long configuredLifetimeMillis;
+  private final WarehouseSettingsCache settings;
   private final Cache<String, Caller> callers;
 
   public SessionService(
@@ -36,12 +38,14 @@ public final class SessionService {
       Authenticator authenticator,
       AuditLog audit,
       WebConfig config,
+      WarehouseSettingsCache settings,
       InstantSource clock) {
     this.sessions = sessions;
     this.authenticator = authenticator;
     this.audit = audit;
     this.clock = clock;
-    this.lifetimeMillis = config.sessionLifetimeMillis();
+    this.configuredLifetimeMillis = config.sessionLifetimeMillis();
+    this.settings = settings;
     this.callers =
         Caffeine.newBuilder()
             .maximumSize(CACHED_SESSIONS_MAX)
@@ -64,6 +68,7 @@ public final class SessionService {
     }
     Caller caller = authenticate(token);
     SessionSecret secret = SessionSecret.random();
+    long lifetimeMillis = lifetimeMillis();
     long now = clock.millis();
     sessions.insert(
         new StoredSession(
@@ -112,6 +117,12 @@ public final class SessionService {
               sessions.delete(hash);
               callers.invalidate(hash);
             });
+  }
+
+  /** The Warehouse's {@code spec.auth.sessionLifetime}, if there is a Warehouse. */
+  private long lifetimeMillis() {
+    long millis = settings.load().getSessionLifetimeMillis();
+    return millis > 0 ? millis : configuredLifetimeMillis;
   }
 
   private Caller authenticate(String token) {

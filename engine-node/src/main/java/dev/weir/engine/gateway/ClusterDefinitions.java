@@ -1,0 +1,124 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names and limits of the warehouse's clusters, from the settings in meta. Until settings are
+ * stored, the configuration of this process applies. Thread-safe.
+ */
+public final class ClusterDefinitions {
+  private final EngineConfig config;
+  private final WarehouseSettingsCache settings;
+  private final Predicate<String> configured;
+
+  /**
+   * @param configured whether a cluster exists; consulted only while meta has no settings
+   */
+  public ClusterDefinitions(
+      EngineConfig config, WarehouseSettingsCache settings, Predicate<String> configured) {
+    this.config = config;
+    this.settings = settings;
+    this.configured = configured;
+  }
+
+  /**
+   * The name of the cluster that runs a statement. May call meta.
+   *
+   * @param requested null or empty: the default cluster, which is valid even before it is created
+   * @throws WeirException BAD_REQUEST, listing the clusters, if there is none of that name
+   */
+  public String resolve(@Nullable String requested) {
+    WarehouseSettings stored = settings.load();
+    String defaultName = defaultName(stored);
+    if (requested == null || requested.isEmpty()) {
+      return defaultName;
+    }
+    if (find(stored, requested) != null || (!isStored(stored) && configured.test(requested))) {
+      return requested;
+    }
+    // Clients may use the configured name whatever the resources are called; it must not be a way
+    // around the limits.
+    if (requested.equals(defaultName) || requested.equals(config.cluster())) {
+      return defaultName;
+    }
+    throw new WeirException(
+        ErrorCode.BAD_REQUEST,
+        "there is no cluster " + requested,
+        "The clusters are: "
+            + String.join(", ", names(stored))
+            + ". The default one is "
+            + defaultName
+            + ".");
+  }
+
+  /** The names of all clusters, sorted. May call meta. */
+  public List<String> names() {
+    return names(settings.load());
+  }
+
+  private List<String> names(WarehouseSettings stored) {
+    return Stream.concat(
+            Stream.of(defaultName(stored)),
+            stored.getClustersList().stream().map(ClusterDefinition::getName))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** The last known limits of a cluster. Never blocks. */
+  public ClusterLimits limits(String name) {
+    return new ClusterLimits(name, find(settings.current(), name), config.admission());
+  }
+
+  /** The last known size of the result cache. Never blocks. */
+  long resultCacheBytesMax() {
+    WarehouseSettings stored = settings.current();
+    return stored.hasResultCacheBytesMax()
+        ? stored.getResultCacheBytesMax()
+        : config.caches().resultBytesMax();
+  }
+
+  /** Whether the last known settings no longer have this cluster. Never blocks. */
+  public boolean isDeleted(String name) {
+    WarehouseSettings stored = settings.current();
+    return isStored(stored)
+        && !name.equals(stored.getDefaultCluster())
+        && find(stored, name) == null;
+  }
+
+  /** Whether any ComputeCluster is known. Never blocks. */
+  boolean hasClusters() {
+    return settings.current().getClustersCount() > 0;
+  }
+
+  /** Picks up changed settings. May call meta. */
+  public void refresh() {
+    var unused = settings.load();
+  }
+
+  private String defaultName(WarehouseSettings stored) {
+    return isStored(stored) ? stored.getDefaultCluster() : config.cluster();
+  }
+
+  private static boolean isStored(WarehouseSettings stored) {
+    return !stored.getDefaultCluster().isEmpty();
+  }
+
+  private static @Nullable ClusterDefinition find(WarehouseSettings stored, String name) {
+    for (ClusterDefinition cluster : stored.getClustersList()) {
+      if (cluster.getName().equals(name)) {
+        return cluster;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,112 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.engine.query.QueryContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The errors of statements that exceed a limit. Each names the setting to change. */
+final class LimitErrors {
+  private static final List<String> BINARY_SUFFIXES = List.of("", "Ki", "Mi", "Gi", "Ti", "Pi");
+
+  /** Timers count whole milliseconds, so they can fire just before the deadline. */
+  private static final long CLOCK_TOLERANCE_MILLIS = 5;
+
+  private LimitErrors() {}
+
+  /**
+   * @throws WeirException RESULT_TOO_LARGE if the cluster does not allow a result of so many rows
+   */
+  static void checkRows(ClusterLimits limits, long rows) {
+    long rowsMax = limits.resultRowsMax();
+    if (rowsMax > 0 && rows > rowsMax) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          "the result has more than "
+              + rowsMax
+              + " rows, the limit set by "
+              + limits.field("resultRowsMax"),
+          "Add a LIMIT or a filter, use another cluster, or raise the limit.");
+    }
+  }
+
+  /**
+   * Adds the timeout and its origin to the failure of a statement whose deadline has passed.
+   * Returns other failures unchanged.
+   *
+   * @param longestMillis the longest timeout that the request could have asked for
+   */
+  static WeirException withTimeout(
+      WeirException failure, QueryContext context, ClusterLimits limits, long longestMillis) {
+    if (failure.code() != ErrorCode.DEADLINE_EXCEEDED
+        || Instant.now().plusMillis(CLOCK_TOLERANCE_MILLIS).isBefore(context.deadline())) {
+      return failure;
+    }
+    long asked = context.request().timeoutMillis();
+    String longest = duration(longestMillis);
+    String limit;
+    if (asked > 0 && asked < longestMillis) {
+      limit = "Its request gave it " + duration(asked) + "; it may ask for up to " + longest + ".";
+    } else if (longestMillis > limits.timeoutMillis()) {
+      limit = "No background job may take longer than " + longest + ".";
+    } else {
+      limit =
+          "No statement may take longer than "
+              + longest
+              + " here: "
+              + limits.timeoutSetting()
+              + " says so.";
+    }
+    return new WeirException(
+        failure.code(),
+        String.valueOf(failure.getMessage()),
+        failure.hint() == null ? limit : limit + " " + failure.hint(),
+        failure);
+  }
+
+  /**
+   * Adds the cluster's memory and spill limits to OUT_OF_MEMORY. Returns other failures unchanged.
+   */
+  static WeirException withMemory(WeirException failure, ClusterLimits limits) {
+    ClusterDefinition cluster = limits.definition();
+    if (failure.code() != ErrorCode.OUT_OF_MEMORY || cluster == null) {
+      return failure;
+    }
+    List<String> fields = new ArrayList<>();
+    if (cluster.hasMemoryBytes()) {
+      fields.add(limits.field("memory") + " is " + quantity(cluster.getMemoryBytes()));
+    }
+    if (cluster.hasSpillBytes()) {
+      fields.add(limits.field("spill") + " is " + quantity(cluster.getSpillBytes()));
+    }
+    if (fields.isEmpty()) {
+      return failure;
+    }
+    return new WeirException(
+        failure.code(),
+        failure.getMessage() + "; " + String.join(" and ", fields),
+        "Read fewer rows or columns, use another cluster, or raise the limit.",
+        failure);
+  }
+
+  /** As the setting is written, such as {@code 1h30m} or {@code 0.2s}. */
+  private static String duration(long millis) {
+    return Duration.ofMillis(millis).toString().substring(2).toLowerCase(Locale.ROOT);
+  }
+
+  /** As a Kubernetes quantity, such as {@code 512Mi}. */
+  private static String quantity(long bytes) {
+    long value = bytes;
+    int suffix = 0;
+    while (value > 0 && value % 1024 == 0 && suffix < BINARY_SUFFIXES.size() - 1) {
+      value /= 1024;
+      suffix++;
+    }
+    return value + BINARY_SUFFIXES.get(suffix);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.weir.meta.service;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.Names;
+import dev.weir.meta.state.Versioned;
+
+/**
+ * Stores the warehouse's settings as one record, so that a reader never sees half of a change.
+ * Thread-safe.
+ */
+public final class SettingsStore {
+  static final int CLUSTERS_MAX = 1_000;
+
+  private static final String NO_TENANT = "";
+
+  private final MetaLog log;
+
+  public SettingsStore(MetaLog log) {
+    this.log = log;
+  }
+
+  /** The stored settings; the empty message if there are none. */
+  public WarehouseSettings load() {
+    Versioned<byte[]> stored = log.read(view -> view.find(Keys.warehouseSettings()));
+    return stored == null
+        ? WarehouseSettings.getDefaultInstance()
+        : Records.parse(stored.value(), WarehouseSettings.parser());
+  }
+
+  /**
+   * Replaces the settings.
+   *
+   * @return false if they were unchanged, in which case nothing was written to the log
+   * @throws WeirException BAD_REQUEST
+   */
+  public boolean put(WarehouseSettings settings) {
+    validate(settings);
+    if (settings.equals(load())) {
+      return false;
+    }
+    ConditionalWrite.of(NO_TENANT).put(Keys.warehouseSettings(), settings).commit(log);
+    return true;
+  }
+
+  private static void validate(WarehouseSettings settings) {
+    if (settings.getClustersCount() > CLUSTERS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "a Warehouse can have at most " + CLUSTERS_MAX + " ComputeClusters",
+          "Delete the clusters that are not needed.");
+    }
+    for (ClusterDefinition cluster : settings.getClustersList()) {
+      String name = Names.check("cluster", cluster.getName());
+      if (cluster.getQueueMax() < 1 || cluster.getConcurrentQueriesMax() < 1) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            "the limits of cluster " + name + " admit no query",
+            "Set queueMax and concurrentQueriesMax to at least 1.");
+      }
+    }
+  }
+}

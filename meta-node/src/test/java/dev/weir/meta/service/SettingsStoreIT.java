@@ -1,0 +1,50 @@
+package dev.weir.meta.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.meta.raft.RaftNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SettingsStoreIT {
+  private static final ClusterDefinition SMALL =
+      ClusterDefinition.newBuilder()
+          .setName("small")
+          .setQueueMax(1)
+          .setConcurrentQueriesMax(1)
+          .build();
+  private static final WarehouseSettings SETTINGS =
+      WarehouseSettings.newBuilder().setDefaultCluster("small").addClusters(SMALL).build();
+
+  @TempDir Path folder;
+
+  private RaftNode start() {
+    return RaftNode.start(MetaConfig.single(folder, MetaConfig.Bootstrap.standard(null)));
+  }
+
+  @Test
+  void shouldStoreValidSettingsOnceAndAcrossARestart() {
+    try (RaftNode raft = start()) {
+      SettingsStore store = new SettingsStore(raft);
+      assertThat(store.load()).isEqualTo(WarehouseSettings.getDefaultInstance());
+
+      assertThat(store.put(SETTINGS)).isTrue();
+      assertThat(store.put(SETTINGS)).isFalse();
+      assertThatThrownBy(
+              () ->
+                  store.put(
+                      SETTINGS.toBuilder()
+                          .setClusters(0, SMALL.toBuilder().setQueueMax(0))
+                          .build()))
+          .hasMessageContaining("admit no query");
+    }
+    try (RaftNode raft = start()) {
+      assertThat(new SettingsStore(raft).load()).isEqualTo(SETTINGS);
+    }
+  }
+}
