@@ -185,6 +185,9 @@
     <subpackage name="cli">
       <allow pkg="picocli"/>
     </subpackage>
+    <subpackage name="config">
+      <allow pkg="(io.smallrye.config|io.quarkus.runtime.configuration|org.eclipse.microprofile.config)" regex="true"/>
+    </subpackage>
     <subpackage name="role">
       <allow pkg="io.netty"/>
       <allow pkg="org.apache.iceberg"/>

@@ -15,7 +15,7 @@ cli() {
   local archive="$state/weir-cli.jsa" memory=256m
   case "${1:-}" in
     backup | restore | diff) # bring a client of S3 or the rules of resources, and write what only their user may read
-      jars=("$app"/app/*.jar "$app"/lib/main/*.jar "$app"/lib/boot/*.jar)
+      jars=("$app"/app/*.jar "$app"/quarkus/generated-bytecode.jar "$app"/lib/main/*.jar "$app"/lib/boot/*.jar)
       archive="$state/weir-backup.jsa" memory=1g
       umask 077
       ;;

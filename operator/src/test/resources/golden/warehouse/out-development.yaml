@@ -395,6 +395,14 @@ spec:
     - podSelector:
         matchLabels:
           weir.dev/warehouse: "local"
+          app.kubernetes.io/component: "meta"
+    - podSelector:
+        matchLabels:
+          weir.dev/warehouse: "local"
+          app.kubernetes.io/component: "gateway"
+    - podSelector:
+        matchLabels:
+          weir.dev/warehouse: "local"
           app.kubernetes.io/component: "web"
     - podSelector:
         matchLabels:
@@ -1033,6 +1041,8 @@ spec:
           value: ""
         - name: "WEIR_STORAGE_PATH_STYLE"
           value: "true"
+        - name: "WEIR_DATABASE_URL"
+          value: "jdbc:postgresql://local-database.default.svc:5432/weir"
         image: "registry.example.com/weir:1.2.3"
         lifecycle:
           preStop:
@@ -1096,6 +1106,8 @@ spec:
           name: "admin"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
+        - mountPath: "/etc/weir/database"
+          name: "database"
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1146,6 +1158,15 @@ spec:
           - key: "secret-access-key"
             path: "secret-access-key"
           secretName: "local-storage"
+      - name: "database"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "password"
+            path: "password"
+          - key: "username"
+            path: "username"
+          secretName: "local-database"
   volumeClaimTemplates:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
@@ -1383,6 +1404,8 @@ spec:
           value: ""
         - name: "WEIR_STORAGE_PATH_STYLE"
           value: "true"
+        - name: "WEIR_DATABASE_URL"
+          value: "jdbc:postgresql://local-database.default.svc:5432/weir"
         - name: "WEIR_SECRETS"
           value: "/etc/weir/secrets"
         image: "registry.example.com/weir:1.2.3"
@@ -1444,6 +1467,8 @@ spec:
           name: "clusters"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
+        - mountPath: "/etc/weir/database"
+          name: "database"
         - mountPath: "/etc/weir/secrets"
           name: "connections"
         - mountPath: "/var/lib/weir"
@@ -1502,6 +1527,15 @@ spec:
           - key: "secret-access-key"
             path: "secret-access-key"
           secretName: "local-storage"
+      - name: "database"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "password"
+            path: "password"
+          - key: "username"
+            path: "username"
+          secretName: "local-database"
       - name: "connections"
         secret:
           defaultMode: 288

@@ -407,6 +407,14 @@ spec:
     - podSelector:
         matchLabels:
           weir.dev/warehouse: "team"
+          app.kubernetes.io/component: "meta"
+    - podSelector:
+        matchLabels:
+          weir.dev/warehouse: "team"
+          app.kubernetes.io/component: "gateway"
+    - podSelector:
+        matchLabels:
+          weir.dev/warehouse: "team"
           app.kubernetes.io/component: "web"
     - podSelector:
         matchLabels:
@@ -1506,6 +1514,8 @@ spec:
           value: ""
         - name: "WEIR_STORAGE_PATH_STYLE"
           value: "true"
+        - name: "WEIR_DATABASE_URL"
+          value: "jdbc:postgresql://team-database.data.svc:5432/weir"
         image: "mirror.example.com/weir:2.0"
         lifecycle:
           preStop:
@@ -1570,6 +1580,8 @@ spec:
           name: "admin"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
+        - mountPath: "/etc/weir/database"
+          name: "database"
       enableServiceLinks: false
       imagePullSecrets:
       - name: "mirror"
@@ -1629,6 +1641,15 @@ spec:
           - key: "secret-access-key"
             path: "secret-access-key"
           secretName: "team-storage"
+      - name: "database"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "password"
+            path: "password"
+          - key: "username"
+            path: "username"
+          secretName: "team-database"
   volumeClaimTemplates:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
@@ -1867,6 +1888,8 @@ spec:
           value: ""
         - name: "WEIR_STORAGE_PATH_STYLE"
           value: "true"
+        - name: "WEIR_DATABASE_URL"
+          value: "jdbc:postgresql://team-database.data.svc:5432/weir"
         - name: "WEIR_SECRETS"
           value: "/etc/weir/secrets"
         image: "mirror.example.com/weir:2.0"
@@ -1928,6 +1951,8 @@ spec:
           name: "clusters"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
+        - mountPath: "/etc/weir/database"
+          name: "database"
         - mountPath: "/etc/weir/secrets"
           name: "connections"
         - mountPath: "/var/lib/weir"
@@ -1988,6 +2013,15 @@ spec:
           - key: "secret-access-key"
             path: "secret-access-key"
           secretName: "team-storage"
+      - name: "database"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "password"
+            path: "password"
+          - key: "username"
+            path: "username"
+          secretName: "team-database"
       - name: "connections"
         secret:
           defaultMode: 288

@@ -494,6 +494,8 @@ spec:
           value: "weir"
         - name: "WEIR_STORAGE_PATH_STYLE"
           value: "false"
+        - name: "WEIR_DATABASE_URL"
+          value: "jdbc:postgresql://postgres.analytics:5432/weir"
         image: "registry.example.com/weir:1.2.3"
         lifecycle:
           preStop:
@@ -557,6 +559,10 @@ spec:
           name: "admin"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
+        - mountPath: "/etc/weir/database"
+          name: "database"
+        - mountPath: "/etc/weir/database-ca"
+          name: "database-ca"
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -607,6 +613,23 @@ spec:
           - key: "secretKey"
             path: "secret-access-key"
           secretName: "lake-s3"
+      - name: "database"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "password"
+            path: "password"
+          - key: "username"
+            path: "username"
+          secretName: "lake-postgres"
+      - name: "database-ca"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "ca.crt"
+            path: "ca.crt"
+          optional: true
+          secretName: "lake-postgres"
   volumeClaimTemplates:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
@@ -871,6 +894,8 @@ spec:
           value: "weir"
         - name: "WEIR_STORAGE_PATH_STYLE"
           value: "false"
+        - name: "WEIR_DATABASE_URL"
+          value: "jdbc:postgresql://postgres.analytics:5432/weir"
         - name: "WEIR_SECRETS"
           value: "/etc/weir/secrets"
         image: "registry.example.com/weir:1.2.3"
@@ -932,6 +957,10 @@ spec:
           name: "clusters"
         - mountPath: "/etc/weir/storage"
           name: "storage-credentials"
+        - mountPath: "/etc/weir/database"
+          name: "database"
+        - mountPath: "/etc/weir/database-ca"
+          name: "database-ca"
         - mountPath: "/etc/weir/secrets"
           name: "connections"
         - mountPath: "/var/lib/weir"
@@ -990,6 +1019,23 @@ spec:
           - key: "secretKey"
             path: "secret-access-key"
           secretName: "lake-s3"
+      - name: "database"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "password"
+            path: "password"
+          - key: "username"
+            path: "username"
+          secretName: "lake-postgres"
+      - name: "database-ca"
+        secret:
+          defaultMode: 288
+          items:
+          - key: "ca.crt"
+            path: "ca.crt"
+          optional: true
+          secretName: "lake-postgres"
       - name: "connections"
         secret:
           defaultMode: 288

@@ -7,8 +7,8 @@ package dev.weir.database;
  * @param epochMillis when
  * @param principal who; empty when nobody was recognised
  * @param action {@code sign-in}, {@code sign-out}, {@code view}, {@code apply}, {@code delete},
- *     {@code create} or {@code revoke} of a token, the kind of a statement about rights in lower
- *     case, or {@code request} and {@code query} for what was refused
+ *     {@code create} or {@code revoke} of a token, the kind of an audited statement in lower case,
+ *     {@code request} and {@code query} for refusals, or {@code gap} for entries that were lost
  * @param object what it was done to, {@code Dashboard default/on-time}; empty for sessions; kept up
  *     to {@link #OBJECT_MAX} characters
  * @param outcome {@code OK} or the name of an error code

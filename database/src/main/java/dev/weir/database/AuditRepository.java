@@ -7,6 +7,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +34,6 @@ public final class AuditRepository {
 
   private final MetadataDatabase database;
   private final int entriesMax;
-  private final AuditIds ids = new AuditIds();
 
   public AuditRepository(MetadataDatabase database) {
     this(database, ENTRIES_MAX);
@@ -63,32 +64,50 @@ public final class AuditRepository {
    */
   public record Page(@Nullable String principal, @Nullable String before, int limit) {}
 
-  /** Writes an entry. */
-  public void insert(AuditEntry entry) {
-    // By chance, so that no tenant's entries always come between two sweeps.
-    boolean sweep = ThreadLocalRandom.current().nextInt(Math.max(1, entriesMax / SWEEPS)) == 0;
+  /** Writes entries in one transaction; an entry whose id is stored already is skipped. */
+  public void insert(List<Kept> entries) {
+    // By chance, so that short-lived processes and quiet tenants are swept too.
+    boolean sweep =
+        ThreadLocalRandom.current().nextInt(Math.max(1, entriesMax / SWEEPS)) < entries.size();
+    Map<String, Long> newest = new TreeMap<>();
+    entries.forEach(
+        kept -> newest.merge(kept.entry().tenant(), kept.entry().epochMillis(), Math::max));
     database.transact(
         connection -> {
-          Statements.update(
-              connection,
-              "DELETE FROM audit_log WHERE tenant = ? AND logged_at < ?",
-              entry.tenant(),
-              entry.epochMillis() - KEPT_MILLIS);
-          int inserted =
-              Statements.updateLog(
-                  connection,
-                  "INSERT INTO audit_log"
-                      + " (id, tenant, logged_at, principal, action, object, outcome)"
-                      + " VALUES (?, ?, ?, ?, ?, ?, ?)",
-                  ids.next(entry.epochMillis()),
-                  entry.tenant(),
-                  entry.epochMillis(),
-                  entry.principal(),
-                  entry.action(),
-                  cut(entry.object()),
-                  entry.outcome());
-          return sweep ? forgetTheOldest(connection, entry.tenant()) : inserted;
+          for (Kept kept : entries) {
+            insert(connection, kept);
+          }
+          for (Map.Entry<String, Long> tenant : newest.entrySet()) {
+            Statements.update(
+                connection,
+                "DELETE FROM audit_log WHERE tenant = ? AND logged_at < ?",
+                tenant.getKey(),
+                tenant.getValue() - KEPT_MILLIS);
+            if (sweep) {
+              forgetTheOldest(connection, tenant.getKey());
+            }
+          }
+          return entries.size();
         });
+  }
+
+  private static void insert(Connection connection, Kept kept) throws SQLException {
+    if (Statements.find(connection, "SELECT 1 FROM audit_log WHERE id = ?", row -> true, kept.id())
+        .isPresent()) {
+      return;
+    }
+    AuditEntry entry = kept.entry();
+    Statements.updateLog(
+        connection,
+        "INSERT INTO audit_log (id, tenant, logged_at, principal, action, object, outcome)"
+            + " VALUES (?, ?, ?, ?, ?, ?, ?)",
+        kept.id(),
+        entry.tenant(),
+        entry.epochMillis(),
+        entry.principal(),
+        entry.action(),
+        cut(entry.object()),
+        entry.outcome());
   }
 
   private static String cut(String object) {

@@ -39,10 +39,10 @@ class H2MetadataIT extends MetadataContractTest {
             .start(
                 () -> {
                   Thread.currentThread().interrupt();
-                  audit.insert(new AuditEntry("default", 1, "ada", "apply", "a", "OK"));
+                  insert(audit, new AuditEntry("default", 1, "ada", "apply", "a", "OK"));
                 });
     stopped.join();
-    audit.insert(new AuditEntry("default", 2, "ada", "apply", "b", "OK"));
+    insert(audit, new AuditEntry("default", 2, "ada", "apply", "b", "OK"));
 
     // Then
     assertThat(audit.list("default", new AuditRepository.Page(null, null, 10)))

@@ -265,7 +265,7 @@ abstract class MetadataContractTest {
 
     // When
     uses.add(new TableUseLog("log", List.of(use)), 0);
-    audit.insert(new AuditEntry("default", 1_000, "ada", "query", "a\0b", "ok"));
+    insert(audit, new AuditEntry("default", 1_000, "ada", "query", "a\0b", "ok"));
 
     // Then
     assertThat(uses.findKnown()).containsEntry("log", 1L);
@@ -328,12 +328,12 @@ abstract class MetadataContractTest {
   void shouldKeepTheAuditLogAndForgetWhatIsTooOld() {
     // Given
     AuditRepository audit = new AuditRepository(database);
-    audit.insert(new AuditEntry("default", 1, "ada", "apply", "x".repeat(700), "OK"));
+    insert(audit, new AuditEntry("default", 1, "ada", "apply", "x".repeat(700), "OK"));
     long later = AuditRepository.KEPT_MILLIS + 2;
 
     // When
-    audit.insert(new AuditEntry("default", later, "bob", "sign-in", "", "OK"));
-    audit.insert(new AuditEntry("default", later + 1, "bob", "delete", "y", "PERMISSION_DENIED"));
+    insert(audit, new AuditEntry("default", later, "bob", "sign-in", "", "OK"));
+    insert(audit, new AuditEntry("default", later + 1, "bob", "delete", "y", "PERMISSION_DENIED"));
 
     // Then
     assertThat(audit.list("default", first(null, 10)))
@@ -351,9 +351,9 @@ abstract class MetadataContractTest {
     AuditRepository audit = new AuditRepository(database);
     for (int i = 0; i < 25; i++) {
       String tenant = i % 5 == 0 ? AuditRepository.NOBODYS_TENANT : "default";
-      audit.insert(new AuditEntry(tenant, 1_000 + i / 10, "ada", "apply", "d" + i, "OK"));
+      insert(audit, new AuditEntry(tenant, 1_000 + i / 10, "ada", "apply", "d" + i, "OK"));
     }
-    audit.insert(new AuditEntry("other", 1_001, "eve", "apply", "hidden", "OK"));
+    insert(audit, new AuditEntry("other", 1_001, "eve", "apply", "hidden", "OK"));
 
     // When
     List<String> seen = new ArrayList<>();
@@ -380,12 +380,13 @@ abstract class MetadataContractTest {
   void shouldKeepSoManyEntriesOfATenantAndFewerOfNobody() {
     // Given
     AuditRepository audit = new AuditRepository(database, 50);
-    audit.insert(new AuditEntry("other", 1, "eve", "apply", "kept", "OK"));
+    insert(audit, new AuditEntry("other", 1, "eve", "apply", "kept", "OK"));
 
     // When
     for (int i = 0; i < 80; i++) {
-      audit.insert(new AuditEntry("default", 100 + i, "ada", "apply", "d" + i, "OK"));
-      audit.insert(
+      insert(audit, new AuditEntry("default", 100 + i, "ada", "apply", "d" + i, "OK"));
+      insert(
+          audit,
           new AuditEntry(AuditRepository.NOBODYS_TENANT, 100 + i, "", "sign-in", "n" + i, "OK"));
     }
 
@@ -499,5 +500,11 @@ abstract class MetadataContractTest {
         new ContentSummary(
             KEY, "On time 日", null, 3, relations, version, "ada", 1_000, 1_000 + version),
         resource);
+  }
+
+  private final AuditIds auditIds = new AuditIds();
+
+  void insert(AuditRepository audit, AuditEntry entry) {
+    audit.insert(List.of(new AuditRepository.Kept(auditIds.next(entry.epochMillis()), entry)));
   }
 }

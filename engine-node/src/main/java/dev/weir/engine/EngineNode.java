@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.engine.command.CommandRunner;
 import dev.weir.engine.command.run.ClusterDirectory;
 import dev.weir.engine.files.Neighbours;
@@ -11,7 +12,6 @@ import dev.weir.engine.gateway.ClusterDefinitions;
 import dev.weir.engine.gateway.Clusters;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.EngineMetrics;
-import dev.weir.engine.gateway.QueryHistory;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.gateway.StandaloneClusters;
 import dev.weir.engine.query.SessionOpener;
@@ -21,6 +21,7 @@ import dev.weir.engine.result.SharedResults;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.iceberg.io.FileIO;
@@ -48,7 +49,7 @@ public final class EngineNode implements AutoCloseable {
    * @param io the same for Iceberg
    * @param meta where names are resolved
    * @param commands makes the runner of everything that is not a query
-   * @param history where ended queries are kept
+   * @param finished receives each statement at its end; must not block
    * @param metrics where the node's metrics are shown
    */
   public record Surroundings(
@@ -56,7 +57,7 @@ public final class EngineNode implements AutoCloseable {
       FileIO io,
       MetaServiceBlockingStub meta,
       Function<SessionOpener, CommandRunner> commands,
-      QueryHistory history,
+      Consumer<FinishedQuery> finished,
       CollectorRegistry metrics) {}
 
   /**
@@ -109,7 +110,7 @@ public final class EngineNode implements AutoCloseable {
             surroundings.commands().apply(parts.sessions()),
             results,
             shared,
-            surroundings.history(),
+            surroundings.finished(),
             new EngineMetrics(surroundings.metrics()),
             parts.allocator());
     return new EngineNode(parts, results, shared, gateway);

@@ -52,6 +52,11 @@ public final class GatewayNode implements AutoCloseable {
     return new GatewayNode(node, new ClusterWatch(remote::all));
   }
 
+  /** The engine that this node wraps; closing either closes both. */
+  public EngineNode engine() {
+    return node;
+  }
+
   /** The door for all parts of the process. */
   public EngineGateway gateway() {
     return node.gateway();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 /** A disk in memory that really fills up, and whose size can be changed while it is in use. */
 public final class TestingDisk implements AutoCloseable {
   private static final int PAGE_BYTES = 4096;
+  private static final int RESIZE_ATTEMPTS = 3;
 
   private final Path folder;
 
@@ -35,12 +36,16 @@ public final class TestingDisk implements AutoCloseable {
   /** Makes the disk so small, or so large, that {@code bytes} are free. */
   public void leaveFree(long bytes) throws IOException {
     var store = Files.getFileStore(folder);
-    long used = store.getTotalSpace() - store.getUnallocatedSpace();
-    // A size of nothing would mean no limit.
-    long size = Math.max(PAGE_BYTES, used + bytes);
-    if (run("mount", "-o", "remount,size=" + size, folder.toString()) != 0) {
-      throw new IOException("the disk cannot be given " + size + " bytes");
+    // The kernel refuses a size below the used space, which a background writer may have raised.
+    for (int attempt = 0; attempt < RESIZE_ATTEMPTS; attempt++) {
+      long used = store.getTotalSpace() - store.getUnallocatedSpace();
+      // A size of nothing would mean no limit.
+      long size = Math.max(PAGE_BYTES, used + bytes);
+      if (run("mount", "-o", "remount,size=" + size, folder.toString()) == 0) {
+        return;
+      }
     }
+    throw new IOException("the disk cannot be resized to leave " + bytes + " bytes free");
   }
 
   /** From now on nothing can be written. */

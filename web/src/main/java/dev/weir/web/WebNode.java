@@ -1,14 +1,11 @@
 package dev.weir.web;
 
-import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
-import dev.weir.database.AuditRepository;
 import dev.weir.database.ConsoleRepository;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
@@ -21,12 +18,8 @@ import dev.weir.database.NotebookCommentRepository;
 import dev.weir.database.SessionRepository;
 import dev.weir.database.StoredContent;
 import dev.weir.database.TableUseRepository;
+import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.Coordination;
-import dev.weir.queue.QueueLimits;
-import dev.weir.queue.database.DatabaseCoordination;
-import dev.weir.queue.database.LeftJobs;
-import dev.weir.queue.redis.RedisCoordination;
-import dev.weir.web.audit.AuditLog;
 import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
@@ -60,16 +53,12 @@ import dev.weir.web.search.SearchService;
 import dev.weir.web.search.opensearch.OpenSearchIndex;
 import dev.weir.web.session.SessionService;
 import dev.weir.web.token.TokenService;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The web part of one process: its services, wired, over its metadata database. Thread-safe. Close
- * it to let go of the database.
- */
+/** The web component: its services, wired over the ports. Thread-safe. */
 public final class WebNode implements AutoCloseable {
-  private final MetadataDatabase database;
+
   private final SessionService sessions;
   private final Dashboards dashboards;
   private final NotebookService notebooks;
@@ -87,19 +76,18 @@ public final class WebNode implements AutoCloseable {
   private final GuestService guests;
   private final RoleService roles;
   private final TokenService tokens;
-  private final AuditLog audit;
+
   private final AuditService auditService;
-  private final Coordination coordination;
+
   private final JobService jobs;
 
-  private WebNode(MetadataDatabase database, WebConfig config, Ports ports) {
-    this.database = database;
+  private WebNode(WebConfig config, Ports ports) {
+    MetadataDatabase database = ports.database();
     InstantSource clock = InstantSource.system();
-    this.coordination = coordination(database, config.redis());
+    Coordination coordination = ports.coordination();
     this.jobs = new JobService(coordination.jobs());
-    AuditRepository entries = new AuditRepository(database);
-    this.audit = new AuditLog(entries, clock);
-    this.auditService = new AuditService(entries);
+    AuditLog audit = ports.audit();
+    this.auditService = new AuditService(audit);
     ContentRepository repository = new ContentRepository(database);
     MarkRepository marks = new MarkRepository(database);
     ContentHealth health = new ContentHealth();
@@ -185,44 +173,33 @@ public final class WebNode implements AutoCloseable {
             clock);
   }
 
-  private static Coordination coordination(MetadataDatabase database, @Nullable RedisConfig redis) {
-    QueueLimits limits = QueueLimits.standard();
-    return redis == null
-        ? new DatabaseCoordination(database, limits)
-        : new RedisCoordination(redis, limits, new LeftJobs(database));
-  }
-
   private static @Nullable SearchServer server(@Nullable SearchConfig search, InstantSource clock) {
     return search == null ? null : new OpenSearchIndex(search, clock);
   }
 
   /**
-   * The parts that web asks.
+   * The dependencies of the web component; the caller closes them.
    *
    * @param gateway runs every query, as the caller
    * @param authenticator knows the owner of a token
    * @param meta says what a principal may know of
    * @param catalog reads metadata of tables and views with the rights of the service
+   * @param database the metadata DB
+   * @param coordination jobs, locks and messages between web servers
+   * @param audit the audit log
    */
   public record Ports(
       QueryGateway gateway,
       Authenticator authenticator,
       MetaServiceBlockingStub meta,
-      CatalogAccess catalog) {}
+      CatalogAccess catalog,
+      MetadataDatabase database,
+      Coordination coordination,
+      AuditLog audit) {}
 
-  /**
-   * Opens the metadata database and wires the services. Asks none of the ports yet.
-   *
-   * @throws WeirException as {@link MetadataDatabase#open}
-   */
+  /** Wires the services. */
   public static WebNode start(WebConfig config, Ports ports) {
-    MetadataDatabase database = MetadataDatabase.open(config.database());
-    try {
-      return new WebNode(database, config, ports);
-    } catch (RuntimeException e) {
-      database.close();
-      throw e;
-    }
+    return new WebNode(config, ports);
   }
 
   public SessionService sessions() {
@@ -237,7 +214,6 @@ public final class WebNode implements AutoCloseable {
     return notebooks;
   }
 
-  /** Reports, for the workers of this process too. */
   public Reports reports() {
     return reports;
   }
@@ -292,10 +268,6 @@ public final class WebNode implements AutoCloseable {
     return tokens;
   }
 
-  public AuditLog audit() {
-    return audit;
-  }
-
   public AuditService auditService() {
     return auditService;
   }
@@ -304,42 +276,11 @@ public final class WebNode implements AutoCloseable {
     return jobs;
   }
 
-  /** Where its jobs are, for the workers of this process. */
-  public Coordination coordination() {
-    return coordination;
-  }
-
-  /** The metadata DB, for the workers of this process. */
-  public MetadataDatabase database() {
-    return database;
-  }
-
-  /**
-   * The product that keeps the metadata, asked for just now.
-   *
-   * @throws WeirException UNAVAILABLE when it does not answer
-   */
-  public String databaseProduct() {
-    return database.checkReady();
-  }
-
-  /**
-   * Copies the metadata database as it is now, while it is used.
-   *
-   * @param zip file that is made, with the files of the database in it
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for a database with a server of its own
-   */
-  public void copyDatabase(Path zip) {
-    database.copy(zip);
-  }
-
   @Override
   public void close() {
     uses.close();
     search.close();
     thumbnails.close();
     notebooks.together().close();
-    coordination.close();
-    database.close();
   }
 }

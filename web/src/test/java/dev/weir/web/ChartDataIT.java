@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.web.api.ChartDataRequest;
@@ -35,10 +34,7 @@ class ChartDataIT {
 
   @BeforeEach
   void start() {
-    node =
-        WebNode.start(
-            WebConfig.standard(DatabaseConfig.onDisk(folder), "http://127.0.0.1:7400"),
-            warehouse.ports());
+    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
     node.dashboards()
         .service()
         .put(warehouse.ada(), "on-time", TestingDashboards.onTime("On time"), OptionalLong.empty());

@@ -3,7 +3,6 @@ package dev.weir.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.web.api.ColumnDescription;
@@ -35,10 +34,7 @@ class DescribedTablesIT {
 
   @BeforeEach
   void start() {
-    node =
-        WebNode.start(
-            WebConfig.standard(DatabaseConfig.onDisk(folder), "http://127.0.0.1:7400"),
-            warehouse.ports());
+    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
   }
 
   @AfterEach

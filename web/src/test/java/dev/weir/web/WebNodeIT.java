@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -52,10 +51,7 @@ class WebNodeIT {
 
   @BeforeEach
   void start() {
-    node =
-        WebNode.start(
-            WebConfig.standard(DatabaseConfig.onDisk(folder), "http://127.0.0.1:7400"),
-            warehouse.ports());
+    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
   }
 
   @AfterEach

@@ -110,7 +110,7 @@ public final class PodEnvironment {
    */
   public static final String STATEMENT_TIMEOUT = "WEIR_STATEMENT_TIMEOUT";
 
-  /** JDBC URL of the metadata DB. Web and worker. */
+  /** JDBC URL of the metadata DB. Every role but compute. */
   public static final String DATABASE_URL = "WEIR_DATABASE_URL";
 
   /**

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the web part is set up.
  *
- * @param database where it keeps what it remembers
- * @param redis carries jobs, locks and messages; null: the database does
  * @param search has one search index for all web servers; null: each has one of its own
  * @param publicUrl how a browser reaches the app, no slash at the end; written into statuses
  * @param sessionLifetimeMillis until a browser must sign in again
@@ -16,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  *     whether another web server changed it
  */
 public record WebConfig(
-    DatabaseConfig database,
-    @Nullable RedisConfig redis,
     @Nullable SearchConfig search,
     String publicUrl,
     long sessionLifetimeMillis,
@@ -33,11 +29,9 @@ public record WebConfig(
   /** What the recheck of content is when nothing else is said. */
   public static final long CONTENT_RECHECK_MILLIS_DEFAULT = 1_000;
 
-  /** Everything but the database and the address as it is when nothing else is said. */
-  public static WebConfig standard(DatabaseConfig database, String publicUrl) {
+  /** The defaults, with this address. */
+  public static WebConfig standard(String publicUrl) {
     return new WebConfig(
-        database,
-        null,
         null,
         publicUrl,
         SESSION_LIFETIME_MILLIS_DEFAULT,
@@ -45,27 +39,9 @@ public record WebConfig(
         CONTENT_RECHECK_MILLIS_DEFAULT);
   }
 
-  /** The same over this Redis; null: without one. */
-  public WebConfig withRedis(@Nullable RedisConfig replacement) {
-    return new WebConfig(
-        database,
-        replacement,
-        search,
-        publicUrl,
-        sessionLifetimeMillis,
-        sessionRecheckMillis,
-        contentRecheckMillis);
-  }
-
   /** The same over this OpenSearch; null: without one. */
   public WebConfig withSearch(@Nullable SearchConfig replacement) {
     return new WebConfig(
-        database,
-        redis,
-        replacement,
-        publicUrl,
-        sessionLifetimeMillis,
-        sessionRecheckMillis,
-        contentRecheckMillis);
+        replacement, publicUrl, sessionLifetimeMillis, sessionRecheckMillis, contentRecheckMillis);
   }
 }

@@ -22,6 +22,9 @@ import java.security.MessageDigest;
  * for whom they ask, so they take calls only of those who know it. Immutable; never printed.
  */
 public final class PartToken {
+  /** The HTTP header with which a component marks the catalog requests that it makes for users. */
+  public static final String HTTP_HEADER = "X-Weir-Component";
+
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
   private static final String SCHEME = "Bearer ";

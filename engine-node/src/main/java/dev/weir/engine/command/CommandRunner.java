@@ -62,5 +62,8 @@ public interface CommandRunner {
      * @param views what the views are made of that the command reads
      */
     default void makes(Derivation made, List<Derivation> views) {}
+
+    /** Reports that the command only repeats a stored definition, so that it is not audited. */
+    default void unchanged() {}
   }
 }

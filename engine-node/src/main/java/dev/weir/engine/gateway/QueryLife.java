@@ -267,6 +267,7 @@ final class QueryLife implements AutoCloseable {
 
   private void carryOut(TrackedQuery query, Command command, @Nullable BatchSink sink) {
     query.kind(command.kind());
+    query.use().auditAs(AuditObjects.of(command, query.context()));
     ScheduledFuture<?> deadline = armDeadline(query);
     try (Admission.Permit permit = admit(query, clusters.commands(), null)) {
       query.moveTo(QueryState.RUNNING);
@@ -313,6 +314,11 @@ final class QueryLife implements AutoCloseable {
             @Override
             public void makes(Derivation made, List<Derivation> views) {
               query.use().makes(made, views);
+            }
+
+            @Override
+            public void unchanged() {
+              query.use().auditAs(null);
             }
           });
     } catch (InterruptedException e) {

@@ -7,13 +7,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The queries that can be asked about: those that run, those with a result, and the history. */
+/** The queries that can be asked about: those that run and those that ended recently. */
 final class QueryRegistry {
   /** Whoever ran a query has so long to read its result, however many others end meanwhile. */
   private static final long KEEP_NANOS_MIN = 10_000_000_000L;
@@ -25,12 +26,12 @@ final class QueryRegistry {
   private final Map<String, TrackedQuery> running = new ConcurrentHashMap<>();
   private final Map<String, TrackedQuery> ended = new ConcurrentHashMap<>();
   private final Deque<Ended> byEnd = new ArrayDeque<>();
-  private final QueryHistory history;
+
   private final int keptMax;
   private final long keepNanos;
 
-  QueryRegistry(QueryHistory history, int keptMax, long keepMillis) {
-    this.history = history;
+  QueryRegistry(int keptMax, long keepMillis) {
+
     this.keptMax = keptMax;
     this.keepNanos = keepMillis * NANOS_PER_MILLI;
   }
@@ -47,11 +48,6 @@ final class QueryRegistry {
       byEnd.addLast(new Ended(query, System.nanoTime()));
     }
     sweep();
-  }
-
-  /** Keeps how a query of that caller has ended. */
-  void note(Caller caller, QueryStatus last) {
-    history.record(caller, last);
   }
 
   /** Lets go of what is too old or too much. */
@@ -92,25 +88,19 @@ final class QueryRegistry {
     if (query == null) {
       query = ended.get(id);
     }
-    if (query != null) {
-      return mayKnow(query, caller) ? Optional.of(query) : Optional.empty();
-    }
-    return history.find(id, caller).map(PastQuery::new);
+    return query != null && mayKnow(query, caller) ? Optional.of(query) : Optional.empty();
   }
 
   List<QueryStatus> list(Caller caller, int limit) {
-    Map<String, QueryStatus> byId = new LinkedHashMap<>();
-    for (TrackedQuery query : running.values()) {
-      if (mayKnow(query, caller)) {
-        byId.put(query.id(), query.status());
-      }
-    }
-    for (QueryStatus past : history.list(caller, limit)) {
-      byId.put(past.id(), past);
-    }
-    List<QueryStatus> newestFirst = new ArrayList<>(byId.values());
-    newestFirst.sort(Comparator.comparing(QueryStatus::id).reversed());
-    return newestFirst.subList(0, Math.min(limit, newestFirst.size()));
+    // In this order: a query that ends meanwhile is added to one map before it leaves the other.
+    Set<TrackedQuery> all = new HashSet<>(running.values());
+    all.addAll(ended.values());
+    return all.stream()
+        .filter(query -> mayKnow(query, caller))
+        .sorted(Comparator.comparing(TrackedQuery::id).reversed())
+        .limit(limit)
+        .map(TrackedQuery::status)
+        .toList();
   }
 
   private static boolean mayKnow(TrackedQuery query, Caller caller) {

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -53,6 +54,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final QueryRegistry registry;
   private final Statements statements;
   private final Clusters clusters;
+  private final Consumer<FinishedQuery> finished;
   private final EngineMetrics metrics;
   private final UseLog uses = new UseLog();
   private final ScheduledExecutorService timer;
@@ -66,6 +68,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
    * @param commands what carries out statements that are not queries
    * @param spool where results are kept
    * @param shared results that outlive the process; null: there are none
+   * @param finished receives each statement at its end, on its thread; must not block
    * @param allocator of everything in Arrow
    */
   public static SqlGateway start(
@@ -76,7 +79,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       CommandRunner commands,
       ResultSpool spool,
       @Nullable SharedResults shared,
-      QueryHistory history,
+      Consumer<FinishedQuery> finished,
       EngineMetrics metrics,
       BufferAllocator allocator) {
     metrics.watch(() -> demand(clusters));
@@ -90,8 +93,8 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
         new QueryLife(
             config, statements, sessions, clusters, commands, spool, shared, allocator, timer);
     QueryRegistry registry =
-        new QueryRegistry(history, config.result().keptMax(), config.result().keepMillis());
-    return new SqlGateway(life, registry, statements, clusters, metrics, timer);
+        new QueryRegistry(config.result().keptMax(), config.result().keepMillis());
+    return new SqlGateway(life, registry, statements, clusters, finished, metrics, timer);
   }
 
   private SqlGateway(
@@ -99,9 +102,10 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       QueryRegistry registry,
       Statements statements,
       Clusters clusters,
+      Consumer<FinishedQuery> finished,
       EngineMetrics metrics,
       ScheduledExecutorService timer) {
-
+    this.finished = finished;
     this.life = life;
     this.registry = registry;
     this.statements = statements;
@@ -172,16 +176,17 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             limits,
             new Stopper(timer),
             use,
-            last -> note(request.caller(), last, use));
+            last -> note(request.caller(), limits.name(), last, use));
     registry.add(query);
     return query;
   }
 
-  private void note(Caller caller, QueryStatus last, StatementUse use) {
+  private void note(Caller caller, String cluster, QueryStatus last, StatementUse use) {
     try {
+      finished.accept(new FinishedQuery(caller, cluster, last, use.auditObject()));
       uses.add(caller, last, use);
       metrics.ended(last);
-      registry.note(caller, last);
+
     } catch (RuntimeException e) {
       // The query has ended all the same.
       LOG.log(System.Logger.Level.ERROR, "query.not_noted query=" + last.id(), e);

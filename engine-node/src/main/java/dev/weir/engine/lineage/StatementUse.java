@@ -12,6 +12,18 @@ public final class StatementUse {
   private List<Derivation> made = List.of();
   private List<Derivation> views = List.of();
 
+  private @Nullable String auditObject;
+
+  /** Sets the object that the audit log shows for the statement; null: it is not audited. */
+  public synchronized void auditAs(@Nullable String object) {
+    auditObject = object;
+  }
+
+  /** As set by {@link #auditAs}. */
+  public synchronized @Nullable String auditObject() {
+    return auditObject;
+  }
+
   /** It is a query that reads all of this. */
   public synchronized void reads(Resolution resolution) {
     read = resolution;

@@ -4,15 +4,18 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.command.CommandResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.BitVector;
+import org.apache.arrow.vector.DateDayVector;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.Float8Vector;
 import org.apache.arrow.vector.VarCharVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.types.DateUnit;
 import org.apache.arrow.vector.types.FloatingPointPrecision;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
@@ -63,6 +66,7 @@ public final class CommandRows {
     return switch (sqlType) {
       case "BIGINT" -> new ArrowType.Int(INTEGER_BITS, true);
       case "DOUBLE" -> new ArrowType.FloatingPoint(FloatingPointPrecision.DOUBLE);
+      case "DATE" -> new ArrowType.Date(DateUnit.DAY);
       case "BOOLEAN" -> ArrowType.Bool.INSTANCE;
       default -> ArrowType.Utf8.INSTANCE;
     };
@@ -76,6 +80,7 @@ public final class CommandRows {
     switch (vector) {
       case BigIntVector longs -> longs.setSafe(row, ((Number) value).longValue());
       case Float8Vector doubles -> doubles.setSafe(row, ((Number) value).doubleValue());
+      case DateDayVector days -> days.setSafe(row, (int) ((LocalDate) value).toEpochDay());
       case BitVector flags -> flags.setSafe(row, (Boolean) value ? 1 : 0);
       case VarCharVector texts ->
           texts.setSafe(row, value.toString().getBytes(StandardCharsets.UTF_8));

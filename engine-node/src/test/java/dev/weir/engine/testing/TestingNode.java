@@ -86,6 +86,7 @@ public final class TestingNode implements AutoCloseable {
         meta,
         sessions,
         List::of,
+        caller -> List.of(),
         new Connections(warehouse.store()),
         new OutsideDatabases(root.resolve("secrets")));
   }
@@ -119,7 +120,7 @@ public final class TestingNode implements AutoCloseable {
                 warehouse.io(),
                 warehouse.meta().stub(),
                 sessions -> runner.apply(this, sessions),
-                new TestingHistory(),
+                finished -> {},
                 metrics));
   }
 

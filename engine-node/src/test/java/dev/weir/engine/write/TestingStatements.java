@@ -89,6 +89,7 @@ public final class TestingStatements implements AutoCloseable {
             meta,
             engine.sessions(),
             clusters,
+            caller -> List.of(),
             new Connections(engine.warehouse().store()),
             new OutsideDatabases(root.resolve("secrets")));
   }

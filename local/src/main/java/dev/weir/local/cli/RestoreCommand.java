@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.local.backup.Backup;
 import dev.weir.local.backup.BackupPlace;
 import dev.weir.local.backup.RestoreRun;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.local.folder.DataFolder;
 import dev.weir.local.folder.LocalStore;
 import dev.weir.storage.ObjectStore;
@@ -62,7 +63,7 @@ final class RestoreCommand implements Callable<Integer> {
     try (BackupPlace backups = BackupPlace.open(place, System.getenv(), false)) {
       Backup backup = id == null ? newest(backups) : backups.read(id);
       Files.createDirectories(folder.root());
-      try (ObjectStore objects = LocalStore.open(folder, System.getenv())) {
+      try (ObjectStore objects = LocalStore.open(folder, ServerSettings.ofProcess().bucket())) {
         new RestoreRun(backups, backup, folder, objects)
             .run(
                 (files, bytes) ->

@@ -59,11 +59,6 @@ public record DataFolder(Path root) {
     return root.resolve("scratch");
   }
 
-  /** Query history. */
-  public Path history() {
-    return root.resolve("history");
-  }
-
   /** Applied resources. */
   public Path resources() {
     return root.resolve("resources");

@@ -8,7 +8,7 @@ import dev.weir.storage.ObjectStore;
 import dev.weir.storage.config.ObjectStores;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Map;
+import java.util.Optional;
 
 /**
  * Where the laptop's process has its tables: in its data folder, or in the bucket that its
@@ -17,7 +17,6 @@ import java.util.Map;
  * its catalog names files there.
  */
 public final class LocalStore {
-  private static final String CREDENTIALS = "env:AWS";
   private static final String FOLDER = "the data folder itself";
 
   private LocalStore() {}
@@ -27,21 +26,14 @@ public final class LocalStore {
    *
    * @throws WeirException INVALID_CONFIGURATION, UNAVAILABLE
    */
-  public static ObjectStore open(DataFolder folder, Map<String, String> environment)
+  public static ObjectStore open(DataFolder folder, Optional<StorageConfig.S3> bucket)
       throws IOException {
-    String bucket = environment.getOrDefault(PodEnvironment.STORAGE_BUCKET, "");
+
     if (bucket.isEmpty()) {
       requireSame(folder, FOLDER);
       return ObjectStores.open(StorageConfig.folder(folder.objects().toString()));
     }
-    StorageConfig.S3 config =
-        StorageConfig.S3.of(
-            environment.getOrDefault(PodEnvironment.STORAGE_ENDPOINT, ""),
-            environment.getOrDefault(PodEnvironment.STORAGE_REGION, "us-east-1"),
-            bucket,
-            environment.getOrDefault(PodEnvironment.STORAGE_PREFIX, ""),
-            !environment.getOrDefault(PodEnvironment.STORAGE_PATH_STYLE, "").equals("false"),
-            CREDENTIALS);
+    StorageConfig.S3 config = bucket.get();
     String name = "s3://" + config.bucket() + "/" + config.prefix();
     requireSame(folder, name);
     ObjectStore store = ObjectStores.open(StorageConfig.s3(config));

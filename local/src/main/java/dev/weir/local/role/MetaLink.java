@@ -125,16 +125,19 @@ public final class MetaLink implements AutoCloseable {
       MetaStatus status =
           meta.withDeadlineAfter(STATE_SECONDS, TimeUnit.SECONDS)
               .getStatus(GetStatusRequest.getDefaultInstance());
-      boolean led = !status.getLeaderId().isEmpty();
-      return new PartStatus(
-          PartStatus.META,
-          led,
-          led
-              ? "leader " + status.getLeaderId() + ", log at " + status.getAppliedIndex()
-              : "no leader");
+      return state(status.getLeaderId(), status.getAppliedIndex());
     } catch (StatusRuntimeException e) {
       return new PartStatus(PartStatus.META, false, e.getStatus().toString());
     }
+  }
+
+  /** The status of a group with this leader; the id is empty if there is none. */
+  static PartStatus state(String leaderId, long appliedIndex) {
+    boolean led = !leaderId.isEmpty();
+    return new PartStatus(
+        PartStatus.META,
+        led,
+        led ? "leader " + leaderId + ", log at " + appliedIndex : "no leader");
   }
 
   @Override

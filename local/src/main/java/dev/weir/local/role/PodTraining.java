@@ -2,11 +2,12 @@ package dev.weir.local.role;
 
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.part.TlsFolder;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.config.ObjectStores;
@@ -35,7 +36,6 @@ public final class PodTraining {
 
   private static final String POD = "training";
   private static final String LOOPBACK = "127.0.0.1";
-  private static final Caller ADMIN = new Caller("default", "admin", "Weir", List.of(), true);
   private static final List<String> TLS_FILES =
       List.of(TlsFolder.CERTIFICATE, TlsFolder.KEY, TlsFolder.AUTHORITIES);
   private static final List<String> QUERIES =
@@ -69,11 +69,10 @@ public final class PodTraining {
   public void run(String version) throws IOException {
     writeSecrets();
     useStore();
-    try (MetaPod meta = MetaPod.start(variables("meta"));
-        ComputePod compute = ComputePod.start(variables("compute"), new CollectorRegistry());
-        GatewayPod gateway =
-            GatewayPod.start(variables("gateway"), new CollectorRegistry(), version);
-        WebPod web = WebPod.start(variables("web"))) {
+    try (PodProcess meta = start("meta", version);
+        PodProcess compute = start("compute", version);
+        PodProcess gateway = start("gateway", version);
+        PodProcess web = start("web", version)) {
       List<ProcessParts> parts = List.of(meta, compute, gateway, web);
       Catalog unused = web.catalog().open();
       for (int round = 0; round < ROUNDS; round++) {
@@ -86,8 +85,12 @@ public final class PodTraining {
     }
   }
 
+  private PodProcess start(String role, String version) {
+    return PodProcess.start(settings(role), new CollectorRegistry(), version);
+  }
+
   private static void ask(QueryGateway gateway, String sql) throws IOException {
-    QueryRequest plain = QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
+    QueryRequest plain = QueryRequest.of(ProcessParts.SERVICE, sql, Origin.of(Origin.Kind.CONSOLE));
     // From the cache of results, only the first would reach the node.
     QueryRequest request =
         new QueryRequest(
@@ -106,7 +109,8 @@ public final class PodTraining {
   }
 
   private void useStore() throws IOException {
-    try (ObjectStore store = ObjectStores.open(variables("compute").storage())) {
+    try (ObjectStore store =
+        ObjectStores.open(StorageConfig.s3(settings("compute").bucket().orElseThrow()))) {
       byte[] content = POD.getBytes(StandardCharsets.UTF_8);
       for (int round = 0; round < ROUNDS; round++) {
         String key = "training/" + round;
@@ -118,8 +122,10 @@ public final class PodTraining {
     }
   }
 
-  private PodVariables variables(String role) {
+  private ServerSettings settings(String role) {
     Map<String, String> variables = new HashMap<>();
+    variables.put(PodEnvironment.ROLE, role);
+    variables.put(PodEnvironment.ROOT, folder.toString());
     variables.put(PodEnvironment.POD, POD);
     variables.put(PodEnvironment.ADDRESS, LOOPBACK);
     variables.put(PodEnvironment.DATA, folder.resolve(role).toString());
@@ -144,7 +150,7 @@ public final class PodTraining {
       variables.put(PodEnvironment.TLS, PodEnvironment.TLS_REQUIRED);
       variables.put(PodEnvironment.COMPUTE_NAME, LOOPBACK);
     }
-    return new PodVariables(variables, folder);
+    return ServerSettings.of(variables);
   }
 
   /** Where a pod has them mounted, below the folder. */

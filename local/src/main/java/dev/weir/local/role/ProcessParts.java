@@ -1,87 +1,50 @@
 package dev.weir.local.role;
 
-import dev.weir.contracts.config.DatabaseConfig;
-import dev.weir.contracts.config.RedisConfig;
-import dev.weir.contracts.config.SearchConfig;
+import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.storage.ObjectStore;
 import dev.weir.web.catalog.CatalogAccess;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The ports of the parts as this process reaches them: those that it has started, and those in
- * other processes by a client. A role that has no use for a port does not give it. Thread-safe.
+ * The components as this process reaches them: directly if it has started them, otherwise through a
+ * client. Thread-safe.
  */
 public interface ProcessParts extends AutoCloseable {
 
-  /** The role that gives no port answers so. */
-  private static <T> T absent(String what) {
-    throw new IllegalStateException("a process of this role has no " + what);
-  }
+  /** The identity of Weir's own work. */
+  Caller SERVICE = new Caller("default", "admin", "Weir", List.of(), true);
 
-  /** Meta. */
-  default MetaServiceBlockingStub meta() {
-    return absent("way to meta");
-  }
+  /** The meta service. */
+  MetaServiceBlockingStub meta();
 
-  /** Who asks. */
+  /** Identifies callers by their tokens. */
   default Authenticator authenticator() {
-    return absent("authenticator");
+    return new MetaAuthenticator(meta());
   }
 
   /** Runs queries. */
-  default QueryGateway gateway() {
-    return absent("gateway");
-  }
+  QueryGateway gateway();
 
   /** Loads files. */
-  default FileUploads uploads() {
-    return absent("uploads");
-  }
+  FileUploads uploads();
 
-  /** The Iceberg REST door. */
-  default IcebergRestRouter icebergRest() {
-    return absent("Iceberg REST");
-  }
+  /** The Iceberg REST endpoint. */
+  IcebergRestRouter icebergRest();
 
-  /** The catalog with the rights of the service. */
-  default CatalogAccess catalog() {
-    return absent("catalog");
-  }
+  /** The catalog with the permissions of the service. */
+  CatalogAccess catalog();
 
-  /** Where results are kept. */
-  default ObjectStore store() {
-    return absent("object store");
-  }
+  /** The object store. */
+  ObjectStore store();
 
-  /** Where web keeps what it remembers. */
-  default DatabaseConfig database() {
-    return absent("metadata DB");
-  }
-
-  /** What carries jobs and messages between web servers; null: the metadata DB. */
-  default @Nullable RedisConfig redis() {
-    return null;
-  }
-
-  /** What has one search index for all web servers; null: each has one of its own. */
-  default @Nullable SearchConfig search() {
-    return null;
-  }
-
-  /**
-   * How browsers reach the app.
-   *
-   * @param httpPort that this process listens on
-   */
-  default String publicUrl(int httpPort) {
-    return "http://127.0.0.1:" + httpPort;
-  }
+  /** The metadata DB and the services over it. */
+  MetadataComponent metadata();
 
   /**
    * Whether others are served while meta does not answer: they are told what is wrong, which they

@@ -2,6 +2,8 @@ package dev.weir.local.role;
 
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.part.PartToken;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.storage.config.StorageProperties;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
@@ -10,7 +12,6 @@ import java.util.Map;
 import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.rest.RESTCatalog;
 import org.apache.iceberg.rest.auth.AuthProperties;
-import org.jspecify.annotations.Nullable;
 
 /** The catalog behind Iceberg REST, with the rights of the service. */
 final class RemoteCatalog {
@@ -25,27 +26,20 @@ final class RemoteCatalog {
 
   private RemoteCatalog() {}
 
-  /** As {@link #openNow}, as soon as meta answers. */
-  static RESTCatalog open(
-      String url, String adminToken, StorageConfig storage, @Nullable Path tlsFolder) {
-    return Patience.untilThere(
-        "the catalog of meta", () -> openNow(url, adminToken, storage, tlsFolder));
-  }
-
   /**
-   * Asks the door once for its configuration.
+   * Requests the catalog's configuration once.
    *
-   * @param url of meta's HTTP
-   * @param storage how its files are read and written
-   * @param tlsFolder with this part's identity; null: that of the JVM
-   * @throws org.apache.iceberg.exceptions.RESTException when meta does not answer
+   * @param storage where the files of the tables are
+   * @throws org.apache.iceberg.exceptions.RESTException if meta does not respond
    */
-  static RESTCatalog openNow(
-      String url, String adminToken, StorageConfig storage, @Nullable Path tlsFolder) {
+  static RESTCatalog open(ServerSettings settings, StorageConfig storage) {
+    String url = settings.config().meta().url().orElseThrow();
+    Path tlsFolder = settings.tlsFolder();
     Map<String, String> properties = new HashMap<>();
     properties.put(CatalogProperties.URI, url + "/iceberg");
     properties.put(AuthProperties.AUTH_TYPE, AuthProperties.AUTH_TYPE_NONE);
-    properties.put("header.Authorization", "Bearer " + adminToken);
+    properties.put("header.Authorization", "Bearer " + settings.adminToken());
+    properties.put("header." + PartToken.HTTP_HEADER, "Bearer " + settings.componentSecret());
     properties.put("rest.client.connection-timeout-ms", CONNECT_MILLIS);
     properties.put("rest.client.socket-timeout-ms", ANSWER_MILLIS);
     properties.put(CatalogProperties.FILE_IO_IMPL, ObjectStoreFileIO.class.getName());

@@ -1,4 +1,7 @@
-/** What a process starts, by its role: everything on a laptop, one part in a pod. */
+/**
+ * One assembly for each component, and the transports of a pod. Standalone mode and pods start the
+ * same assemblies and differ only in the transports and adapters that they pass in.
+ */
 @NullMarked
 package dev.weir.local.role;
 

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.SequenceWriter;
 import dev.weir.local.backup.BackupSource;
 import dev.weir.local.backup.BackupSource.NamedFile;
 import dev.weir.local.folder.DataFolder;
+import dev.weir.local.role.MetadataComponent;
 import dev.weir.meta.MetaNode;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
-import dev.weir.web.WebNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,15 +34,15 @@ final class BackupPoint {
 
   private BackupPoint() {}
 
-  static void write(LocalNode node, WebNode web, OutputStream out) throws IOException {
+  static void write(LocalNode node, OutputStream out) throws IOException {
     DataFolder folder = node.folder();
     try (ZipOutputStream zip = new ZipOutputStream(out)) {
       for (Path file : List.of(folder.versionFile(), folder.tokenFile())) {
         add(folder, file, zip);
       }
       addBelow(folder, folder.resources(), zip);
-      addBelow(folder, folder.history(), zip);
-      addDatabase(folder, web, zip);
+
+      addDatabase(folder, node.metadata(), zip);
       MetaNode.Copy meta = node.metaNode().copy();
       zip.putNextEntry(new ZipEntry(relative(folder, MetaNode.copyFile(folder.meta()))));
       zip.write(meta.state());
@@ -80,11 +80,12 @@ final class BackupPoint {
     return folder.root().relativize(file).toString().replace('\\', '/');
   }
 
-  private static void addDatabase(DataFolder folder, WebNode web, ZipOutputStream zip)
-      throws IOException {
+  private static void addDatabase(
+      DataFolder folder, MetadataComponent metadata, ZipOutputStream zip) throws IOException {
     Path copy = folder.scratch().resolve("backup-" + UUID.randomUUID() + ".zip");
     try {
-      web.copyDatabase(copy);
+      metadata.flush();
+      metadata.database().copy(copy);
       try (ZipInputStream database = new ZipInputStream(Files.newInputStream(copy))) {
         for (ZipEntry file = database.getNextEntry();
             file != null;

@@ -4,7 +4,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.storage.ObjectKeys;
-import dev.weir.web.WebNode;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.GET;
@@ -35,11 +34,9 @@ public final class BackupResource {
   private static final String ZIP = "application/zip";
 
   private final Instance<LocalNode> node;
-  private final Instance<WebNode> web;
 
-  BackupResource(Instance<LocalNode> node, Instance<WebNode> web) {
+  BackupResource(Instance<LocalNode> node) {
     this.node = node;
-    this.web = web;
   }
 
   /** Everything but the files of tables, and the list of those. */
@@ -56,7 +53,7 @@ public final class BackupResource {
           @Content(mediaType = ZIP, schema = @Schema(type = SchemaType.STRING, format = "binary")))
   public Response point(@Context ContainerRequestContext request) {
     requireAdmin(request);
-    StreamingOutput zip = out -> BackupPoint.write(node.get(), web.get(), out);
+    StreamingOutput zip = out -> BackupPoint.write(node.get(), out);
     return Response.ok(zip, ZIP).build();
   }
 

@@ -1,7 +1,7 @@
 package dev.weir.local.server;
 
-import dev.weir.local.role.ComputePod;
-import dev.weir.local.role.PodVariables;
+import dev.weir.local.config.ServerSettings;
+import dev.weir.local.role.PodProcess;
 import io.prometheus.client.CollectorRegistry;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -13,9 +13,10 @@ import java.util.logging.Logger;
  * whoever comes first starts it: a thread beside the framework, or the container. Thread-safe.
  */
 final class EarlyCompute {
-  private static final FutureTask<ComputePod> POD =
+  private static final FutureTask<PodProcess> POD =
       new FutureTask<>(
-          () -> ComputePod.start(PodVariables.ofProcess(), CollectorRegistry.defaultRegistry));
+          () ->
+              PodProcess.start(ServerSettings.ofProcess(), CollectorRegistry.defaultRegistry, ""));
 
   private EarlyCompute() {}
 
@@ -26,8 +27,8 @@ final class EarlyCompute {
     POD.run();
   }
 
-  /** Waits until it has started, or starts it; fails as {@link ComputePod#start} has. */
-  static ComputePod await() {
+  /** Waits until it has started, or starts it; fails as {@link PodProcess#start} has. */
+  static PodProcess await() {
     POD.run();
     try {
       return POD.get();

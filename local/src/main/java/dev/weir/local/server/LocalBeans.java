@@ -6,94 +6,96 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
-import dev.weir.local.folder.DataFolder;
-import dev.weir.local.role.GatewayPod;
-import dev.weir.local.role.MetaPod;
-import dev.weir.local.role.PodVariables;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.local.config.ServerConfig;
+import dev.weir.local.config.ServerSettings;
+import dev.weir.local.role.MetadataComponent;
+import dev.weir.local.role.PodProcess;
 import dev.weir.local.role.ProcessParts;
-import dev.weir.local.role.Role;
-import dev.weir.local.role.WebPod;
 import dev.weir.meta.rest.IcebergRestRouter;
-import dev.weir.web.WebNode;
-import dev.weir.web.audit.AuditLog;
+import dev.weir.queue.Coordination;
 import dev.weir.web.background.BackgroundGateway;
 import dev.weir.web.background.Exports;
 import dev.weir.web.catalog.CatalogAccess;
+import dev.weir.web.history.HistoryGateway;
 import io.prometheus.client.CollectorRegistry;
 import jakarta.enterprise.inject.Disposes;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** The ports of the parts as beans, as the process's role gives them. */
 @Singleton
 public class LocalBeans {
 
-  /** Only under its own name: what it is for others, {@link #parts} says. */
+  @Produces
+  @Singleton
+  ServerSettings settings(Config sources) {
+    return ServerSettings.load(sources.getConfigSources());
+  }
+
+  @Produces
+  @Singleton
+  ProcessParts parts(
+      ServerSettings settings, @ConfigProperty(name = "quarkus.application.version") String version)
+      throws IOException {
+    CollectorRegistry metrics = CollectorRegistry.defaultRegistry;
+    return switch (settings.role()) {
+      case ALL -> new LocalNode(settings, metrics, version, UnaryOperator.identity());
+      case COMPUTE -> EarlyCompute.await();
+      case META, GATEWAY, WEB, WORKER -> PodProcess.start(settings, metrics, version);
+    };
+  }
+
+  void stop(@Disposes ProcessParts parts) {
+    parts.close();
+  }
+
+  /** For the endpoints that only standalone mode serves. */
   @Produces
   @Singleton
   @Typed(LocalNode.class)
-  LocalNode node(
-      LocalConfig config,
-      Instance<AuditLog> audit,
-      @ConfigProperty(name = "quarkus.application.version") String version)
-      throws IOException {
-    return LocalNode.start(
-        DataFolder.at(config.data()),
-        config.flight().port(),
-        version,
-        new LocalNode.Surroundings(
-            CollectorRegistry.defaultRegistry,
-            UnaryOperator.identity(),
-            history -> new AuditedHistory(history, audit::get)));
-  }
-
-  void stop(@Disposes LocalNode node) {
-    node.close();
+  LocalNode node(ProcessParts parts) {
+    return (LocalNode) parts;
   }
 
   @Produces
   @Singleton
-  Pod pod(
-      LocalConfig config, @ConfigProperty(name = "quarkus.application.version") String version) {
-    PodVariables variables = PodVariables.ofProcess();
-    return new Pod(
-        switch (Role.of(config.role())) {
-          case ALL -> throw new IllegalStateException("the laptop's process is no pod");
-          case META -> MetaPod.start(variables);
-          case GATEWAY -> GatewayPod.start(variables, CollectorRegistry.defaultRegistry, version);
-          case COMPUTE -> EarlyCompute.await();
-          case WEB, WORKER -> WebPod.start(variables);
-        });
-  }
-
-  void stop(@Disposes Pod pod) {
-    pod.parts().close();
+  QueryGateway gateway(ProcessParts parts) {
+    MetadataComponent metadata = parts.metadata();
+    return new BackgroundGateway(
+        new HistoryGateway(parts.gateway(), metadata.history()),
+        () -> metadata.coordination().jobs(),
+        parts::store);
   }
 
   @Produces
   @Singleton
-  ProcessParts parts(LocalConfig config, Instance<LocalNode> node, Instance<Pod> pod) {
-    return Role.of(config.role()) == Role.ALL ? node.get() : pod.get().parts();
+  Exports exports(QueryGateway gateway, ProcessParts parts) {
+    return new Exports(gateway, () -> parts.metadata().coordination().jobs(), parts::store);
   }
 
   @Produces
   @Singleton
-  QueryGateway gateway(LocalConfig config, ProcessParts parts, Instance<WebNode> web) {
-    return Role.of(config.role()).hasWeb()
-        ? new BackgroundGateway(
-            parts.gateway(), () -> web.get().coordination().jobs(), parts::store)
-        : parts.gateway();
+  MetadataDatabase database(ProcessParts parts) {
+    return parts.metadata().database();
   }
 
   @Produces
   @Singleton
-  Exports exports(QueryGateway gateway, ProcessParts parts, Instance<WebNode> web) {
-    return new Exports(gateway, () -> web.get().coordination().jobs(), parts::store);
+  Coordination coordination(ProcessParts parts) {
+    return parts.metadata().coordination();
+  }
+
+  @Produces
+  @Singleton
+  AuditLog audit(ProcessParts parts) {
+    return parts.metadata().audit();
   }
 
   @Produces
@@ -128,8 +130,8 @@ public class LocalBeans {
 
   @Produces
   @Singleton
-  LiveConfig live(LocalConfig config) {
-    LocalConfig.Live live = config.live();
+  LiveConfig live(ServerSettings settings) {
+    ServerConfig.Live live = settings.config().live();
     return new LiveConfig(
         live.socketsMax(),
         live.socketsOfUserMax(),
@@ -139,9 +141,7 @@ public class LocalBeans {
 
   @Produces
   @Singleton
-  WebConfig web(ProcessParts parts, @ConfigProperty(name = "quarkus.http.port") int port) {
-    return WebConfig.standard(parts.database(), parts.publicUrl(port))
-        .withRedis(parts.redis())
-        .withSearch(parts.search());
+  WebConfig web(ServerSettings settings, @ConfigProperty(name = "quarkus.http.port") int port) {
+    return WebConfig.standard(settings.publicUrl(port)).withSearch(settings.search());
   }
 }

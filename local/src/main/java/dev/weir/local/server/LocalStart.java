@@ -3,6 +3,9 @@ package dev.weir.local.server;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.apply.TableFiller;
 import dev.weir.crds.apply.WeirApi;
+import dev.weir.local.config.Role;
+import dev.weir.local.config.ServerConfig;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.local.resources.LaptopReconciler;
 import dev.weir.local.resources.LaptopResources;
 import dev.weir.local.resources.NpmFiles;
@@ -10,7 +13,6 @@ import dev.weir.local.resources.ProcessResources;
 import dev.weir.local.resources.ResourceStore;
 import dev.weir.local.resources.SourceFiles;
 import dev.weir.local.role.PodTraining;
-import dev.weir.local.role.Role;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.vertx.http.HttpServerStart;
@@ -42,25 +44,27 @@ public class LocalStart {
   private static final String HTTPS = "https://127.0.0.1:" + PodEnvironment.HTTPS_PORT;
   private static final Duration API_PATIENCE = Duration.ofMinutes(5);
 
-  private final LocalConfig config;
+  private final ServerSettings settings;
+  private final ServerConfig config;
   private final Instance<LocalNode> laptop;
   private final Instance<LaptopResources> resources;
   private final String version;
   private volatile @Nullable LaptopResources started;
 
   LocalStart(
-      LocalConfig config,
+      ServerSettings settings,
       Instance<LocalNode> laptop,
       Instance<LaptopResources> resources,
       @ConfigProperty(name = "quarkus.application.version") String version) {
-    this.config = config;
+    this.settings = settings;
+    this.config = settings.config();
     this.laptop = laptop;
     this.resources = resources;
     this.version = version;
   }
 
   void onHttp(@ObservesAsync HttpServerStart event) {
-    if (Role.of(config.role()) != Role.ALL) {
+    if (settings.role() != Role.ALL) {
       // A pod is found by its Service, and resources are in the API server.
       return;
     }
@@ -92,7 +96,7 @@ public class LocalStart {
       if (config.trainingBucket().isPresent()) {
         new PodTraining(
                 config.trainingBucket().get(),
-                config.data().resolve("pods"),
+                settings.data().resolve("pods"),
                 config.trainingTls().map(tls -> HTTPS).orElse(url),
                 node.adminToken(),
                 config.trainingTls().orElse(null))
@@ -108,7 +112,7 @@ public class LocalStart {
   @Produces
   @Singleton
   static LaptopResources resources(
-      LocalConfig config,
+      ServerSettings settings,
       LocalNode node,
       @ConfigProperty(name = "quarkus.http.port") int port,
       @ConfigProperty(name = "quarkus.application.version") String version) {
@@ -120,14 +124,14 @@ public class LocalStart {
     ProcessResources process =
         new ProcessResources(version, base.toString(), "grpc://127.0.0.1:" + node.flightPort());
     return new LaptopResources(
-        store, new LaptopReconciler(api, store, filler, process), watched(config));
+        store, new LaptopReconciler(api, store, filler, process), watched(settings.config()));
   }
 
   static void stop(@Disposes LaptopResources resources) {
     resources.close();
   }
 
-  private static List<Path> watched(LocalConfig config) {
+  private static List<Path> watched(ServerConfig config) {
     return config.apply().stream()
         .flatMap(paths -> Arrays.stream(paths.split(File.pathSeparator, -1)))
         .map(Path::of)

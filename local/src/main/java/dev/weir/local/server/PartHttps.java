@@ -2,7 +2,7 @@ package dev.weir.local.server;
 
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.part.TlsFolder;
-import dev.weir.local.role.Role;
+import dev.weir.local.config.Role;
 import java.util.List;
 import java.util.Map;
 

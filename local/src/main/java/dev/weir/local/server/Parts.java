@@ -1,9 +1,9 @@
 package dev.weir.local.server;
 
-import dev.weir.contracts.error.WeirException;
+import dev.weir.local.config.Role;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.local.role.PartStatus;
 import dev.weir.local.role.ProcessParts;
-import dev.weir.local.role.Role;
 import dev.weir.queue.Coordination;
 import dev.weir.web.WebNode;
 import dev.weir.web.search.SharedIndex;
@@ -24,15 +24,17 @@ import org.jspecify.annotations.Nullable;
 public class Parts {
   private static final String SEARCH = "search index";
 
+  private final Role role;
   private final ProcessParts parts;
   private final @Nullable WebNode web;
 
   @Inject
-  Parts(LocalConfig config, ProcessParts parts, Instance<WebNode> web) {
-    this(parts, Role.of(config.role()).hasWeb() ? web.get() : null);
+  Parts(ServerSettings settings, ProcessParts parts, Instance<WebNode> web) {
+    this(settings.role(), parts, settings.role().hasWeb() ? web.get() : null);
   }
 
-  Parts(ProcessParts parts, @Nullable WebNode web) {
+  Parts(Role role, ProcessParts parts, @Nullable WebNode web) {
+    this.role = role;
     this.parts = parts;
     this.web = web;
   }
@@ -48,12 +50,16 @@ public class Parts {
   /** One entry a part. Never fails: a part that does not answer is not ready. */
   List<PartStatus> check() {
     List<PartStatus> states = new ArrayList<>(parts.check());
-    if (web != null) {
-      states.add(database(web));
-      web.coordination()
+    if (role.hasJobs()) {
+      states.add(parts.metadata().checkDatabase());
+      parts
+          .metadata()
+          .coordination()
           .carrier()
           .map(redis -> new PartStatus(redis.name(), redis.answers(), redis.detail()))
           .ifPresent(states::add);
+    }
+    if (web != null) {
       web.search()
           .shared()
           .map(SharedIndex::state)
@@ -70,13 +76,5 @@ public class Parts {
             || part.name().equals(SEARCH)
             || parts.servesWithoutMeta() && part.name().equals(PartStatus.META);
     return !part.ready() && !dispensable;
-  }
-
-  private static PartStatus database(WebNode web) {
-    try {
-      return new PartStatus("metadata DB", true, web.databaseProduct());
-    } catch (WeirException e) {
-      return new PartStatus("metadata DB", false, e.getMessage());
-    }
   }
 }

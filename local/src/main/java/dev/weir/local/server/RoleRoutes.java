@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.local.role.Role;
+import dev.weir.local.config.Role;
+import dev.weir.local.config.ServerSettings;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -22,17 +23,17 @@ public class RoleRoutes {
   private final Role role;
   private final String refusal;
 
-  RoleRoutes(LocalConfig config, ObjectMapper json) throws JsonProcessingException {
-    this.role = Role.of(config.role());
+  RoleRoutes(ServerSettings settings, ObjectMapper json) throws JsonProcessingException {
+    this.role = settings.role();
     this.refusal =
         json.writeValueAsString(
             ErrorBody.of(
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
-                    "A process of role "
+                    "The "
                         + role.name().toLowerCase(Locale.ROOT)
-                        + " has no such door.",
-                    "Ask the service of the part that has it."),
+                        + " service does not serve this endpoint.",
+                    "Send the request to the Service of the component that serves it."),
                 null));
   }
 

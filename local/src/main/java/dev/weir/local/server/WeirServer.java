@@ -1,7 +1,7 @@
 package dev.weir.local.server;
 
 import dev.weir.contracts.config.PodEnvironment;
-import dev.weir.local.role.Role;
+import dev.weir.local.config.Role;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.slf4j.LoggerFactory;

@@ -2,7 +2,10 @@ package dev.weir.local.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.engine.ComputeNode;
+import dev.weir.local.config.ServerSettings;
+import dev.weir.local.role.MetadataComponent;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.Type;
 import io.prometheus.client.CollectorRegistry;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -33,8 +37,16 @@ class MetricsReferenceIT {
       Set<String> exported = rows(ofCompute);
       assertThat(rows(cluster.metrics())).as("what both count").containsAll(exported);
       exported.addAll(rows(cluster.metrics()));
+      exported.addAll(rowsOfMetadata(root));
       assertThat(documented()).isEqualTo(exported);
     }
+  }
+
+  private static Set<String> rowsOfMetadata(Path root) {
+    CollectorRegistry registry = new CollectorRegistry();
+    new MetadataComponent(ServerSettings.of(Map.of()), DatabaseConfig.onDisk(root), registry)
+        .close();
+    return rows(registry);
   }
 
   private static Set<String> documented() throws IOException {

@@ -136,7 +136,7 @@ final class TestingCluster implements AutoCloseable {
 
   private EngineNode.Surroundings surroundings(String name, CollectorRegistry registry) {
     return new EngineNode.Surroundings(
-        store, io, meta(), sessions -> commands(name, sessions), new TestingHistory(), registry);
+        store, io, meta(), sessions -> commands(name, sessions), finished -> {}, registry);
   }
 
   private CommandRunner commands(String name, SessionOpener sessions) {
@@ -158,6 +158,7 @@ final class TestingCluster implements AutoCloseable {
           calls,
           sessions,
           List::of,
+          caller -> List.of(),
           new Connections(store),
           new OutsideDatabases(root.resolve("secrets")));
     } catch (IOException e) {

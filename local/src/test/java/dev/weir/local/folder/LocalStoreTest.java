@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.storage.ObjectStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ class LocalStoreTest {
 
   @Test
   void shouldKeepTablesInTheDataFolder() throws Exception {
-    try (ObjectStore store = LocalStore.open(DataFolder.at(root), Map.of())) {
+    try (ObjectStore store =
+        LocalStore.open(DataFolder.at(root), ServerSettings.of(Map.of()).bucket())) {
       assertThat(store.locationOf("a")).isEqualTo("file://" + root.resolve("objects/a"));
     }
   }
@@ -28,20 +30,25 @@ class LocalStoreTest {
   void shouldNotLeaveTheStoreThatAFolderBeganWith() throws Exception {
     Files.createDirectories(root.resolve("meta"));
 
-    assertThatThrownBy(() -> LocalStore.open(DataFolder.at(root), BUCKET))
+    assertThatThrownBy(
+            () -> LocalStore.open(DataFolder.at(root), ServerSettings.of(BUCKET).bucket()))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("are in the data folder itself")
         .hasMessageContaining("asks for s3://tables/");
 
     Files.writeString(root.resolve("bucket"), "s3://tables/\n");
-    assertThatThrownBy(() -> LocalStore.open(DataFolder.at(root), Map.of()))
+    assertThatThrownBy(
+            () -> LocalStore.open(DataFolder.at(root), ServerSettings.of(Map.of()).bucket()))
         .hasMessageContaining("are in s3://tables/");
   }
 
   @Test
   void shouldSayWhatIsWrongWithTheSettings() {
     assertThatThrownBy(
-            () -> LocalStore.open(DataFolder.at(root), Map.of("WEIR_STORAGE_BUCKET", "tables")))
+            () ->
+                LocalStore.open(
+                    DataFolder.at(root),
+                    ServerSettings.of(Map.of("WEIR_STORAGE_BUCKET", "tables")).bucket()))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("endpoint is not an http or https URL");
   }

@@ -162,7 +162,40 @@ class AuditIT {
             "boss grant role GRANT ROLE audited TO USER grantee OK",
             "boss grant GRANT SELECT ON granted TO ROLE audited OK",
             "boss create role CREATE ROLE audited OK",
-            "boss create user CREATE USER grantee OK");
+            "boss create user CREATE USER grantee OK",
+            "boss create table Table default.granted OK");
+  }
+
+  @Test
+  void shouldShowChangesOfTablesBySqlAndByIcebergRestWithoutRowValues() {
+    // Given
+    TestingApi owner = newAdmin("owner");
+    String tables = "/iceberg/v1/namespaces/default/tables";
+
+    // When
+    owner.succeed("CREATE TABLE changed PRIMARY KEY (id) AS SELECT 4711 AS id");
+    owner.succeed("INSERT INTO changed VALUES (4712)");
+    owner.succeed("ALTER TABLE changed ADD COLUMN note VARCHAR");
+    owner.succeed("TRUNCATE changed");
+    assertThat(
+            owner
+                .post(
+                    tables + "/changed",
+                    """
+      {"requirements": [], "updates": [{"action": "set-properties", "updates": {"a": "b"}}]}""")
+                .statusCode())
+        .isEqualTo(200);
+    assertThat(owner.get(tables + "/changed").statusCode()).isEqualTo(200);
+    assertThat(owner.delete(tables + "/changed").statusCode()).isEqualTo(204);
+
+    // Then
+    assertThat(log("owner"))
+        .containsExactly(
+            "owner drop table Table default.changed OK",
+            "owner alter table Table default.changed OK",
+            "owner truncate Table default.changed OK",
+            "owner alter table ALTER TABLE changed ADD COLUMN note VARCHAR OK",
+            "owner create table as Table default.changed OK");
   }
 
   @Test

@@ -3,10 +3,10 @@ package dev.weir.local.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.local.config.Role;
 import dev.weir.web.WebNode;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,13 +25,16 @@ class BrokenPartsIT {
       LocalNode node = local.node();
       WebNode web =
           WebNode.start(
-              WebConfig.standard(DatabaseConfig.onDisk(temp.resolve("db")), "http://127.0.0.1"),
+              WebConfig.standard("http://127.0.0.1"),
               new WebNode.Ports(
                   node.engine().gateway(),
                   node.authenticator(),
                   node.meta(),
-                  () -> node.metaNode().catalog("default")));
-      Parts parts = new Parts(node, web);
+                  () -> node.metaNode().catalog("default"),
+                  node.metadata().database(),
+                  node.metadata().coordination(),
+                  node.metadata().audit()));
+      Parts parts = new Parts(Role.ALL, node, web);
       HealthzResource healthz = new HealthzResource(parts);
       PartsCheck ready = new PartsCheck(parts);
       assertThat(healthz.read().getStatus()).isEqualTo(200);
@@ -39,6 +42,7 @@ class BrokenPartsIT {
 
       // When
       web.close();
+      node.metadata().database().close();
 
       // Then
       assertThatThrownBy(healthz::read)

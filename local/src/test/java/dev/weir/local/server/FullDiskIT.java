@@ -39,6 +39,8 @@ class FullDiskIT {
     node = new TestingLocal(disk.folder().resolve("data"));
     node.run("CREATE TABLE t (id BIGINT PRIMARY KEY, s VARCHAR)");
     node.run("INSERT INTO t SELECT range, 'kept' FROM range(1000)");
+    // Otherwise the history writer changes the used space while a test measures it.
+    node.node().metadata().flush();
   }
 
   @AfterEach
@@ -136,6 +138,9 @@ class FullDiskIT {
     assertNothingHappened();
     disk.leaveFree(ROOM);
     node.run("CREATE NAMESPACE again");
+    assertThat(node.node().metadata().history().list(TestingLocal.ADMIN, 100))
+        .filteredOn(query -> query.sql().equals("DROP TABLE t"))
+        .hasSize(10);
     assertThat(node.run("SHOW NAMESPACES")).contains("again").doesNotContain("full");
   }
 

@@ -8,6 +8,7 @@ import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.local.config.ServerSettings;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -58,7 +59,7 @@ class ReportIT {
   URI base;
 
   @Inject LocalNode node;
-  @Inject LocalConfig config;
+  @Inject ServerSettings settings;
   @Inject MetaServiceBlockingStub meta;
 
   /** At the address that the process was started with. */
@@ -363,7 +364,7 @@ class ReportIT {
         });
     service.start();
     try {
-      Path secret = Files.createDirectories(config.data().resolve("secrets/chat")).resolve("url");
+      Path secret = Files.createDirectories(settings.data().resolve("secrets/chat")).resolve("url");
       Files.writeString(secret, "http://127.0.0.1:" + service.getAddress().getPort() + "/secret\n");
       apply(
           admin,

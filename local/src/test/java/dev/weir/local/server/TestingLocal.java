@@ -1,10 +1,12 @@
 package dev.weir.local.server;
 
+import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.upload.Upload;
+import dev.weir.local.config.ServerSettings;
 import dev.weir.local.folder.DataFolder;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
@@ -22,6 +24,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
@@ -59,11 +62,12 @@ final class TestingLocal implements AutoCloseable {
   TestingLocal(Path root, UnaryOperator<ObjectStore> store) throws IOException {
     folder = DataFolder.at(root);
     node =
-        LocalNode.start(
-            folder,
-            0,
+        new LocalNode(
+            ServerSettings.of(
+                Map.of(PodEnvironment.DATA, root.toString(), "WEIR_FLIGHT_PORT", "0")),
+            metrics,
             "test",
-            new LocalNode.Surroundings(metrics, store, UnaryOperator.identity()));
+            store);
   }
 
   LocalNode node() {

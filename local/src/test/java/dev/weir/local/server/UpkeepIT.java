@@ -3,11 +3,11 @@ package dev.weir.local.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.queue.Coordination;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
-import dev.weir.web.WebNode;
 import dev.weir.worker.upkeep.UpkeepPlanner;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -29,7 +29,7 @@ class UpkeepIT {
 
   @Inject LocalNode node;
   @Inject MetaServiceBlockingStub meta;
-  @Inject WebNode web;
+  @Inject Coordination coordination;
 
   @Test
   void shouldMakeFewFilesOfManyWithoutChangingARow() throws InterruptedException {
@@ -44,7 +44,7 @@ class UpkeepIT {
 
     // When the scheduler looks at the tables again and again, as it does by itself. Tables of other
     // tests may need it more, and the node's own scheduler may have had its turn in this hour.
-    JobQueue queue = web.coordination().jobs();
+    JobQueue queue = coordination.jobs();
     UpkeepPlanner planner = new UpkeepPlanner(meta, () -> node.catalog().open(), queue);
     Instant later = Instant.now().plus(Duration.ofHours(2));
     while (admin.rows("SHOW FILES FROM drips").size() > 1) {

@@ -10,6 +10,7 @@ import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.Keys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Request;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,10 @@ public final class IcebergRestRouter {
   /** Never throws: failures are responses too. */
   public RestResponse handle(RestRequest request) {
     try {
-      Answer answer = answer(request);
+      List<CatalogChange> changes = new ArrayList<>();
+      Answer answer = answer(request, changes);
       byte[] body = answer.body() == null ? new byte[0] : Json.write(answer.body());
-      return new RestResponse(answer.status(), answer.headers(), body);
+      return new RestResponse(answer.status(), answer.headers(), body, changes);
     } catch (RuntimeException e) {
       if (IcebergErrors.isDefect(e)) {
         LOG.error("iceberg rest failed method={} path={}", request.method(), request.path(), e);
@@ -73,10 +75,10 @@ public final class IcebergRestRouter {
   }
 
   private static RestResponse failure(ErrorResponse error) {
-    return new RestResponse(error.code(), Map.of(), Json.write(error));
+    return new RestResponse(error.code(), Map.of(), Json.write(error), List.of());
   }
 
-  private Answer answer(RestRequest request) {
+  private Answer answer(RestRequest request, List<CatalogChange> changes) {
     if (!request.path().startsWith(VERSION)) {
       throw noRoute(request);
     }
@@ -94,9 +96,12 @@ public final class IcebergRestRouter {
     RestCall call = new RestCall(request, segments, context, new Guard(subject));
     String key = request.header("Idempotency-Key");
     Function<RestCall, Answer> replay = route.replay();
-    return key == null || replay == null
-        ? route.answer(call)
-        : answerOnce(route, replay, call, requestId(request, key));
+    Answer answer =
+        key == null || replay == null
+            ? route.answer(call)
+            : answerOnce(route, replay, call, requestId(request, key));
+    changes.addAll(CatalogChange.of(route, call));
+    return answer;
   }
 
   private static BadRequestException noRoute(RestRequest request) {

@@ -1,6 +1,7 @@
 package dev.weir.meta.server;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.meta.rest.CatalogChange;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;
@@ -69,7 +70,7 @@ public class IcebergRestResource {
           IcebergRestRouter.failure(
               401, "NotAuthorizedException", "No token, or one that is unknown or expired"));
     }
-    return respond(
+    RestResponse response =
         router.handle(
             new RestRequest(
                 request.getMethod(),
@@ -77,7 +78,9 @@ public class IcebergRestResource {
                 firsts(request.getUriInfo().getQueryParameters()),
                 firsts(request.getHeaders()),
                 body,
-                caller)));
+                caller));
+    request.setProperty(CatalogChange.PROPERTY, response.changes());
+    return respond(response);
   }
 
   private static String pathOf(UriInfo uri) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata DB of a Warehouse as its web pods are told of it. Pure.
+ * The metadata DB of a Warehouse as its pods reach it. Pure.
  *
  * @param url of JDBC
  * @param secret with user and password; null: none are sent

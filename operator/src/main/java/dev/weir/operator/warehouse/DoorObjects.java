@@ -54,6 +54,7 @@ final class DoorObjects {
             .port("parts", PodEnvironment.PARTS_PORT)
             .port("scaler", PodEnvironment.SCALER_PORT);
     model.storage().into(pod);
+    DatabaseSettings.of(model.warehouse()).into(pod);
     WeirPods.connections(pod, model.warehouse());
     List<HasMetadata> objects = new ArrayList<>();
     // Gateways read the clusters from meta. These names serve images of earlier releases, and
@@ -105,7 +106,7 @@ final class DoorObjects {
         Map.of("http", PodEnvironment.HTTP_PORT, "https", PodEnvironment.HTTPS_PORT));
   }
 
-  /** Web servers that nobody reaches, for jobs alone; none where the others do them. */
+  /** Pods that run only jobs; none if the web pods run them. */
   static List<HasMetadata> workers(WarehouseModel model) {
     WorkerSettings worker = model.spec().worker();
     if (worker == null || model.workers() == 0) {

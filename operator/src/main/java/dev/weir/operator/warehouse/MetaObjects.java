@@ -77,6 +77,8 @@ final class MetaObjects {
             .apart(selector);
     WeirPods.admin(pod, model);
     model.storage().into(pod);
+    // For the audit entries of Iceberg REST.
+    DatabaseSettings.of(model.warehouse()).into(pod);
     return new StatefulSetBuilder()
         .withMetadata(model.metadata(WarehouseNames.META, names.meta()))
         .withNewSpec()

@@ -88,7 +88,10 @@ public final class NetworkPolicies {
               List.of(
                   from(
                       List.of(
-                          part(labels, WarehouseNames.WEB), part(labels, WarehouseNames.WORKER)),
+                          part(labels, WarehouseNames.META),
+                          part(labels, WarehouseNames.GATEWAY),
+                          part(labels, WarehouseNames.WEB),
+                          part(labels, WarehouseNames.WORKER)),
                       WarehouseNames.DATABASE_PORT))));
     }
     if (ManagedParts.redis(model.warehouse()) != null) {

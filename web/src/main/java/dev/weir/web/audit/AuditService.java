@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.AuditEntry;
 import dev.weir.database.AuditRepository;
+import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.AuditAnswer;
 import dev.weir.web.api.AuditItem;
 import java.util.List;
@@ -14,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class AuditService {
   private static final int LISTED_MAX = 1_000;
 
-  private final AuditRepository entries;
+  private final AuditLog entries;
 
-  public AuditService(AuditRepository entries) {
+  public AuditService(AuditLog entries) {
     this.entries = entries;
   }
 

@@ -10,11 +10,11 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.database.ContentKind;
+import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.FileEntry;
 import dev.weir.web.api.SnapshotEntry;
 import dev.weir.web.api.TableAnswer;
-import dev.weir.web.audit.AuditLog;
 import dev.weir.web.catalog.CatalogService.Loaded;
 import dev.weir.web.content.ContentIndex;
 import dev.weir.web.content.ObjectLabel;
@@ -129,20 +129,14 @@ public final class TableService {
     return new Droppable(relation.namespace(), relation.name(), found);
   }
 
-  /** Drops it as SQL does, whatever uses it. */
+  /** Drops it as SQL does, whatever uses it. The gateway audits the statement. */
   public void drop(Caller caller, Droppable wanted) {
     String table = Identifiers.quoteRelation(wanted.namespace(), wanted.name());
     String sql =
         wanted.column() == null
             ? "DROP TABLE " + table
             : "ALTER TABLE " + table + " DROP COLUMN " + Identifiers.quote(wanted.column());
-    try {
-      var unused = gateway.run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST)));
-      audit.record(caller, "drop", wanted.label(), AuditLog.OK);
-    } catch (WeirException e) {
-      audit.record(caller, "drop", wanted.label(), e.code().name());
-      throw e;
-    }
+    var unused = gateway.run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST)));
   }
 
   private TableAnswer answer(Caller caller, Loaded loaded) {

@@ -13,7 +13,7 @@ import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.StoredBeside;
 import dev.weir.database.StoredContent;
-import dev.weir.web.audit.AuditLog;
+import dev.weir.database.activity.AuditLog;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.ContentKind;
 import dev.weir.database.MarkRepository;
-import dev.weir.web.audit.AuditLog;
+import dev.weir.database.activity.AuditLog;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.slf4j.Logger;

@@ -6,22 +6,35 @@ import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ReportRunRepository;
+import dev.weir.database.StoredContent;
 import dev.weir.queue.JobQueue;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.web.content.ContentCache;
 import dev.weir.web.content.ContentShelf;
+import dev.weir.web.dashboard.Dashboards;
+import dev.weir.web.notebook.Notebooks;
 import java.time.InstantSource;
 
 /**
- * The service of reports, and what those who send them share with it.
+ * The report service, and the reader and writer that thumbnails share with it.
  *
  * @param service list, read, store, delete, run
  * @param reader finds out what somebody sees
  * @param writer makes files of it
  */
 public record Reports(ReportService service, ReportReader reader, DocumentWriter writer) {
+
+  /** A reader for workers. It checks the version of a dashboard or notebook at every run. */
+  public static ReportReader reader(QueryGateway gateway, MetadataDatabase database) {
+    ContentRepository repository = new ContentRepository(database);
+    ContentCache<StoredContent> notebooks =
+        new ContentCache<>(
+            repository, ContentKind.NOTEBOOK, stored -> stored, InstantSource.system(), 0);
+    return new ReportReader(
+        gateway, Dashboards.reports(repository), Notebooks.reports(gateway, notebooks));
+  }
 
   /** Wires them. */
   public static Reports create(

@@ -58,15 +58,16 @@ public class AuthFilter implements ContainerRequestFilter {
     }
   }
 
-  private Caller authenticate(ContainerRequestContext request, boolean cookies) {
+  private Caller authenticate(ContainerRequestContext request, boolean api) {
     String header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
     if (header != null) {
       String token = BearerToken.parse(header);
-      return GuestService.isGuestToken(token)
+      // Guests exist only for the web API; a meta pod has no web component to look them up.
+      return api && GuestService.isGuestToken(token)
           ? guests.get().authenticate(token, request.getMethod(), request.getUriInfo().getPath())
           : authenticator.get().authenticate(token);
     }
-    Cookie cookie = cookies ? request.getCookies().get(SessionCookie.NAME) : null;
+    Cookie cookie = api ? request.getCookies().get(SessionCookie.NAME) : null;
     if (cookie == null || cookie.getValue().isEmpty()) {
       throw BearerToken.missing();
     }

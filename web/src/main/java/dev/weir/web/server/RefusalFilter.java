@@ -2,7 +2,7 @@ package dev.weir.web.server;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
-import dev.weir.web.audit.AuditLog;
+import dev.weir.database.activity.AuditLog;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;

@@ -5,8 +5,10 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.queue.Coordination;
 import dev.weir.web.WebNode;
-import dev.weir.web.audit.AuditLog;
 import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
@@ -48,8 +50,13 @@ public class WebBeans {
       QueryGateway gateway,
       Authenticator authenticator,
       MetaServiceBlockingStub meta,
-      CatalogAccess catalog) {
-    return WebNode.start(config, new WebNode.Ports(gateway, authenticator, meta, catalog));
+      CatalogAccess catalog,
+      MetadataDatabase database,
+      Coordination coordination,
+      AuditLog audit) {
+    return WebNode.start(
+        config,
+        new WebNode.Ports(gateway, authenticator, meta, catalog, database, coordination, audit));
   }
 
   void stop(@Disposes WebNode node) {
@@ -186,12 +193,6 @@ public class WebBeans {
   @Singleton
   JobService jobs(WebNode node) {
     return node.jobs();
-  }
-
-  @Produces
-  @Singleton
-  AuditLog audit(WebNode node) {
-    return node.audit();
   }
 
   @Produces

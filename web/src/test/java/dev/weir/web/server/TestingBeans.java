@@ -1,17 +1,18 @@
 package dev.weir.web.server;
 
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.queue.Coordination;
 import dev.weir.web.WebNode;
 import dev.weir.web.background.Exports;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.testing.TestingWarehouse;
 import jakarta.enterprise.inject.Disposes;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -32,9 +33,32 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  WebConfig config() throws IOException {
-    return WebConfig.standard(
-        DatabaseConfig.onDisk(Files.createTempDirectory("weir-web")), "http://127.0.0.1:7400");
+  WebConfig config() {
+    return WebConfig.standard("http://127.0.0.1:7400");
+  }
+
+  @Produces
+  @Singleton
+  WebNode.Ports ports(TestingWarehouse warehouse) throws IOException {
+    return warehouse.ports(Files.createTempDirectory("weir-web"));
+  }
+
+  @Produces
+  @Singleton
+  MetadataDatabase database(WebNode.Ports ports) {
+    return ports.database();
+  }
+
+  @Produces
+  @Singleton
+  Coordination coordination(WebNode.Ports ports) {
+    return ports.coordination();
+  }
+
+  @Produces
+  @Singleton
+  AuditLog audit(WebNode.Ports ports) {
+    return ports.audit();
   }
 
   @Produces
@@ -51,10 +75,10 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  Exports exports(QueryGateway gateway, Instance<WebNode> web) {
+  Exports exports(QueryGateway gateway, Coordination coordination) {
     return new Exports(
         gateway,
-        () -> web.get().coordination().jobs(),
+        coordination::jobs,
         () -> {
           throw new IllegalStateException("nobody here writes files");
         });

@@ -1,17 +1,25 @@
 package dev.weir.web.testing;
 
+import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.queue.QueueLimits;
+import dev.weir.queue.database.DatabaseCoordination;
 import dev.weir.web.WebNode;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.PartitionSpec;
@@ -45,6 +53,7 @@ public final class TestingWarehouse implements AutoCloseable {
           Set.of(1));
 
   private final InMemoryCatalog catalog = new InMemoryCatalog();
+  private final List<WebNode.Ports> opened = new CopyOnWriteArrayList<>();
   private final TestingMeta meta = new TestingMeta();
   private final Map<String, Caller> callers = new ConcurrentHashMap<>();
   private final TestingGateway gateway =
@@ -81,9 +90,20 @@ public final class TestingWarehouse implements AutoCloseable {
     callers.put(EVE, new Caller("default", "eve", "Eve", List.of(), false));
   }
 
-  /** What web asks, all of it. */
-  public WebNode.Ports ports() {
-    return new WebNode.Ports(gateway, authenticator(), meta.stub(), () -> catalog);
+  /** The dependencies of a web node, with a metadata DB in the folder; closed with this. */
+  public WebNode.Ports ports(Path folder) {
+    MetadataDatabase database = MetadataDatabase.open(DatabaseConfig.onDisk(folder));
+    WebNode.Ports ports =
+        new WebNode.Ports(
+            gateway,
+            authenticator(),
+            meta.stub(),
+            () -> catalog,
+            database,
+            new DatabaseCoordination(database, QueueLimits.standard()),
+            new AuditLog(() -> database, InstantSource.system()));
+    opened.add(ports);
+    return ports;
   }
 
   public Caller ada() {
@@ -133,6 +153,11 @@ public final class TestingWarehouse implements AutoCloseable {
 
   @Override
   public void close() {
+    for (WebNode.Ports ports : opened) {
+      ports.audit().close();
+      ports.coordination().close();
+      ports.database().close();
+    }
     gateway.close();
     meta.close();
   }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -51,9 +50,7 @@ class SharedNotebooksIT {
   }
 
   private WebNode server() {
-    return WebNode.start(
-        WebConfig.standard(DatabaseConfig.onDisk(folder), "http://127.0.0.1:7400"),
-        warehouse.ports());
+    return WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
   }
 
   @AfterAll

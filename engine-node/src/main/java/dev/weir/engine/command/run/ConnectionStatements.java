@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.command.CommandResult;
+import dev.weir.engine.command.CommandRunner.Progress;
 import dev.weir.engine.command.ConnectionCommand;
 import dev.weir.engine.outside.ConnectionSettings;
 import dev.weir.engine.outside.Connections;
@@ -45,10 +46,10 @@ final class ConnectionStatements {
     this.databases = databases;
   }
 
-  CommandResult run(ConnectionCommand command, QueryContext context) {
+  CommandResult run(ConnectionCommand command, QueryContext context, Progress progress) {
     TableAccess.requireAdmin(context.caller(), command.kind());
     return switch (command) {
-      case ConnectionCommand.CreateConnection create -> create(create, context);
+      case ConnectionCommand.CreateConnection create -> create(create, context, progress);
       case ConnectionCommand.DropConnection drop -> drop(drop, context.caller());
       case ConnectionCommand.TestConnection test ->
           found(read(connections.require(test.name()), context));
@@ -56,7 +57,8 @@ final class ConnectionStatements {
     };
   }
 
-  private CommandResult create(ConnectionCommand.CreateConnection create, QueryContext context) {
+  private CommandResult create(
+      ConnectionCommand.CreateConnection create, QueryContext context, Progress progress) {
     ConnectionSettings settings = ConnectionSettings.parse(create.name(), create.settings());
     Optional<ConnectionSettings> there = connections.find(create.name());
     if (there.isPresent() && !create.orReplace()) {
@@ -75,6 +77,10 @@ final class ConnectionStatements {
           "Give the connection another name (catalogName).");
     }
     boolean changed = !settings.equals(there.orElse(null));
+    if (!changed) {
+      // Reconcilers repeat the statement to refresh the list of tables.
+      progress.unchanged();
+    }
     if (changed && create.orReplace() && hasNoTables(own, context.caller())) {
       connections.put(settings);
       changed = false;

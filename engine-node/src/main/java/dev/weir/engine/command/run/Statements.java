@@ -37,6 +37,7 @@ public final class Statements implements CommandRunner {
   /**
    * @param meta for names, rights, users and roles
    * @param clusters what SHOW CLUSTERS tells
+   * @param usage the rows of SHOW USAGE
    * @param connections to databases outside
    * @param databases reaches them
    */
@@ -46,6 +47,7 @@ public final class Statements implements CommandRunner {
       MetaCalls meta,
       SessionOpener sessions,
       ClusterDirectory clusters,
+      UsageSource usage,
       Connections connections,
       OutsideDatabases databases) {
     TableAccess access = new TableAccess(meta);
@@ -58,7 +60,7 @@ public final class Statements implements CommandRunner {
             access,
             queries,
             new TableDescriptions(catalogs, access),
-            new TenantLists(meta, access, clusters));
+            new TenantLists(meta, access, clusters, usage));
     this.accessStatements = new AccessStatements(meta, access);
     this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
     this.parameters = new StatementParameters(catalogs, access, sessions);
@@ -87,7 +89,7 @@ public final class Statements implements CommandRunner {
       case TableCommand change -> catalog.run(change, context, progress);
       case ShowCommand ask -> show.run(ask, context);
       case AccessCommand change -> accessStatements.run(change, context);
-      case ConnectionCommand change -> connectionStatements.run(change, context);
+      case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case SetCommand set -> Answers.status("max_threads = " + set.maxThreads());
       default -> throw new IllegalArgumentException("no such command: " + command.kind());
     };

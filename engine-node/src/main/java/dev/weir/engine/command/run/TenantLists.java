@@ -3,28 +3,33 @@ package dev.weir.engine.command.run;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
-import dev.weir.contracts.meta.v1.ListUsageRequest;
 import dev.weir.contracts.meta.v1.Namespace;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.contracts.meta.v1.Usage;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryUsage;
 import dev.weir.engine.command.CommandResult;
 import dev.weir.engine.command.ShowCommand.Subject;
 import dev.weir.engine.write.MetaCalls;
 import dev.weir.engine.write.TableAccess;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
  * Lists of a tenant: administrators see everybody's, others what is about themselves. Thread-safe.
  */
 final class TenantLists {
+  private static final double MICROS_PER_SECOND = 1e6;
+
   private final MetaCalls meta;
   private final TableAccess access;
   private final ClusterDirectory clusters;
+  private final UsageSource usageSource;
 
-  TenantLists(MetaCalls meta, TableAccess access, ClusterDirectory clusters) {
+  TenantLists(
+      MetaCalls meta, TableAccess access, ClusterDirectory clusters, UsageSource usageSource) {
+    this.usageSource = usageSource;
     this.meta = meta;
     this.access = access;
     this.clusters = clusters;
@@ -143,24 +148,31 @@ final class TenantLists {
             "bytes_scanned",
             "BIGINT",
             "cpu_millis",
-            "BIGINT");
-    List<Usage> counters =
-        meta.call(
-                stub ->
-                    stub.listUsage(
-                        ListUsageRequest.newBuilder().setTenant(caller.tenant()).build()))
-            .getUsageList();
-    for (Usage usage : counters) {
-      if (caller.admin() || usage.getPrincipal().equals(caller.principal())) {
-        answer.add(
-            usage.getPrincipal(),
-            usage.getQueries(),
-            usage.getFailedQueries(),
-            usage.getCacheHits(),
-            usage.getRowsReturned(),
-            usage.getBytesScanned(),
-            usage.getCpuMillis());
-      }
+            "BIGINT",
+            "cpu_seconds",
+            "DOUBLE",
+            "unmeasured_queries",
+            "BIGINT",
+            "origin",
+            "VARCHAR",
+            "cluster",
+            "VARCHAR",
+            "day",
+            "DATE");
+    for (QueryUsage usage : usageSource.listUsage(caller)) {
+      answer.add(
+          usage.principal(),
+          usage.queries(),
+          usage.failedQueries(),
+          usage.cacheHits(),
+          usage.rowsReturned(),
+          usage.bytesScanned(),
+          TimeUnit.MICROSECONDS.toMillis(usage.cpuMicros()),
+          usage.cpuMicros() / MICROS_PER_SECOND,
+          usage.unmeasuredQueries(),
+          usage.origin().name(),
+          usage.cluster(),
+          usage.day());
     }
     return answer.result();
   }

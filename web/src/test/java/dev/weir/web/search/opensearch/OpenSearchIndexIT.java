@@ -3,7 +3,6 @@ package dev.weir.web.search.opensearch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
@@ -178,9 +177,8 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
 
   private static WebNode web(Path data, TestingWarehouse warehouse) {
     return WebNode.start(
-        WebConfig.standard(DatabaseConfig.onDisk(data), "http://127.0.0.1:7400")
-            .withSearch(server.config()),
-        warehouse.ports());
+        WebConfig.standard("http://127.0.0.1:7400").withSearch(server.config()),
+        warehouse.ports(data));
   }
 
   private static void awaitServer(WebNode web, boolean answers) throws InterruptedException {

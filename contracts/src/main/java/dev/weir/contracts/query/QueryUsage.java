@@ -1,0 +1,24 @@
+package dev.weir.contracts.query;
+
+import java.time.LocalDate;
+
+/**
+ * The resources that one user consumed from one origin on one ComputeCluster on one day.
+ *
+ * @param day of submission, in UTC
+ * @param queries all statements, including failed ones and cache hits
+ * @param unmeasuredQueries statements whose CPU time and scanned bytes are not included: the engine
+ *     reports them only for queries that succeed
+ */
+public record QueryUsage(
+    String principal,
+    Origin.Kind origin,
+    String cluster,
+    LocalDate day,
+    long queries,
+    long failedQueries,
+    long cacheHits,
+    long unmeasuredQueries,
+    long rowsReturned,
+    long bytesScanned,
+    long cpuMicros) {}

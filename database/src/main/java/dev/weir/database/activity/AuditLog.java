@@ -1,0 +1,133 @@
+package dev.weir.database.activity;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.Caller;
+import dev.weir.database.AuditEntry;
+import dev.weir.database.AuditIds;
+import dev.weir.database.AuditRepository;
+import dev.weir.database.MetadataDatabase;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The audit log. Recording an entry never waits for the database and never fails the action.
+ * Thread-safe.
+ */
+public final class AuditLog implements AutoCloseable {
+  /** The outcome of an action that succeeded. */
+  public static final String OK = "OK";
+
+  private static final String UNKNOWN_PRINCIPAL = "";
+  private static final Duration ONCE_EVERY = Duration.ofMinutes(1);
+  private static final long ONCE_MAX = 10_000;
+  private static final long BUFFER_BYTES_MAX = 16L << 20;
+  private static final int ENTRY_OVERHEAD_BYTES = 300;
+
+  /** Line breaks and terminal escapes: objects contain text that users wrote. */
+  private static final Pattern CONTROL = Pattern.compile("[\\p{C}\\p{Z}]+");
+
+  private final Supplier<MetadataDatabase> database;
+  private final InstantSource clock;
+  private final AuditIds ids = new AuditIds();
+  private final BatchWriter<AuditRepository.Kept> writer;
+  private final Cache<Seen, Boolean> recent =
+      Caffeine.newBuilder().maximumSize(ONCE_MAX).expireAfterWrite(ONCE_EVERY).build();
+
+  private record Seen(
+      String tenant, String principal, String action, String object, String outcome) {}
+
+  /**
+   * @param database called for each batch; may fail while the database is unavailable
+   */
+  public AuditLog(Supplier<MetadataDatabase> database, InstantSource clock) {
+    this.database = database;
+    this.clock = clock;
+    this.writer = new BatchWriter<>("audit", BUFFER_BYTES_MAX, new Sink());
+  }
+
+  /** Records an action or an attempt: {@code outcome} is OK or an error code. */
+  public void record(Caller caller, String action, String object, String outcome) {
+    record(caller.tenant(), caller.principal(), action, object, outcome);
+  }
+
+  /** Records a repeated action at most once a minute. */
+  public void recordOnce(Caller caller, String action, String object, String outcome) {
+    Seen seen = new Seen(caller.tenant(), caller.principal(), action, line(object), outcome);
+    if (recent.asMap().putIfAbsent(seen, true) == null) {
+      record(caller, action, object, outcome);
+    }
+  }
+
+  /** Records an action of a principal that is known by name only. */
+  public void record(
+      String tenant, String principal, String action, String object, String outcome) {
+    long now = clock.millis();
+    writer.add(
+        new AuditRepository.Kept(
+            ids.next(now), new AuditEntry(tenant, now, principal, action, line(object), outcome)));
+  }
+
+  /** Records an attempt of an unauthenticated caller. */
+  public void recordUnknown(String action, String outcome) {
+    record(AuditRepository.NOBODYS_TENANT, UNKNOWN_PRINCIPAL, action, "", outcome);
+  }
+
+  /** As {@link AuditRepository#list}, including the entries that this process has buffered. */
+  public List<AuditRepository.Kept> list(String tenant, AuditRepository.Page page) {
+    writer.flush();
+    return new AuditRepository(database.get()).list(tenant, page);
+  }
+
+  /** Records that a log has a gap. The entry has no tenant, so every administrator sees it. */
+  void recordGap(String log, long entries) {
+    record(
+        AuditRepository.NOBODYS_TENANT,
+        UNKNOWN_PRINCIPAL,
+        "gap",
+        entries + " entries of the " + log + " could not be stored",
+        ErrorCode.UNAVAILABLE.name());
+  }
+
+  /** Writes the entries that this process has buffered. */
+  public void flush() {
+    writer.flush();
+  }
+
+  BatchWriter<?> writer() {
+    return writer;
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+  }
+
+  private static String line(String object) {
+    String line = CONTROL.matcher(object).replaceAll(" ").trim();
+    return line.length() <= AuditEntry.OBJECT_MAX
+        ? line
+        : line.substring(0, AuditEntry.OBJECT_MAX - 1) + "…";
+  }
+
+  private final class Sink implements BatchWriter.Sink<AuditRepository.Kept> {
+    @Override
+    public void write(List<AuditRepository.Kept> batch) {
+      new AuditRepository(database.get()).insert(batch);
+    }
+
+    @Override
+    public long bytes(AuditRepository.Kept kept) {
+      return ENTRY_OVERHEAD_BYTES + kept.entry().object().length();
+    }
+
+    @Override
+    public void dropped(long entries) {
+      recordGap("audit log", entries);
+    }
+  }
+}

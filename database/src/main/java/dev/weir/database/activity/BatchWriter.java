@@ -1,0 +1,178 @@
+package dev.weir.database.activity;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Buffers entries in memory and writes them in batches on its own thread. While the database is
+ * unavailable the entries wait, up to a limit; entries beyond it are dropped and reported.
+ * Thread-safe.
+ *
+ * @param <T> the type of the entries
+ */
+final class BatchWriter<T> implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
+
+  /** The delay until an entry is durable, and so the most that a killed process loses. */
+  private static final long INTERVAL_MILLIS = 250;
+
+  private static final int BATCH_ENTRIES_MAX = 500;
+  private static final int CONFLICT_ATTEMPTS_MAX = 5;
+
+  private final String name;
+  private final Sink<T> sink;
+  private final long bytesMax;
+  private final ScheduledExecutorService timer;
+  private final Object writing = new Object();
+
+  // Guarded by this.
+  private final Deque<T> pending = new ArrayDeque<>();
+  private long pendingBytes;
+  private long dropped;
+
+  // Guarded by writing.
+  private long droppedReported;
+
+  /** Used by the timer only. */
+  private boolean failing;
+
+  /** The destination of the entries. */
+  interface Sink<T> {
+    /** Writes a batch. Must be idempotent: a batch whose outcome is unknown is written again. */
+    void write(List<T> batch);
+
+    /** The approximate size of an entry in memory. */
+    long bytes(T entry);
+
+    /** Reports entries that were dropped, once the database is available again. */
+    void dropped(long entries);
+  }
+
+  /**
+   * @param name of the log, for messages and the thread
+   * @param bytesMax the size of the buffer
+   */
+  BatchWriter(String name, long bytesMax, Sink<T> sink) {
+    this.name = name;
+    this.bytesMax = bytesMax;
+    this.sink = sink;
+    this.timer =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name(name + "-writer").factory());
+    var unused =
+        timer.scheduleWithFixedDelay(
+            this::tick, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Adds an entry without waiting for the database. */
+  synchronized void add(T entry) {
+    long bytes = sink.bytes(entry);
+    if (pendingBytes + bytes > bytesMax) {
+      dropped++;
+      return;
+    }
+    pending.addLast(entry);
+    pendingBytes += bytes;
+  }
+
+  /**
+   * Writes the entries that were added before this call.
+   *
+   * @throws WeirException if the database is unavailable; the entries stay buffered
+   */
+  void flush() {
+    synchronized (writing) {
+      for (int left = pending(); left > 0; ) {
+        List<T> batch = peek(Math.min(left, BATCH_ENTRIES_MAX));
+        write(batch, 1);
+        remove(batch.size());
+        left -= batch.size();
+      }
+      long unreported = dropped() - droppedReported;
+      if (unreported > 0) {
+        LOG.error("entries dropped log={} entries={}", name, unreported);
+        sink.dropped(unreported);
+        droppedReported += unreported;
+      }
+    }
+  }
+
+  /** Entries that wait for the database. */
+  synchronized int pending() {
+    return pending.size();
+  }
+
+  /** Entries that were dropped since the process started. */
+  synchronized long dropped() {
+    return dropped;
+  }
+
+  /** Writes the remaining entries. */
+  @Override
+  public void close() {
+    // No interrupt: it would break the write that is in progress.
+    timer.shutdown();
+    try {
+      flush();
+    } catch (WeirException e) {
+      LOG.error(
+          "entries lost at shutdown log={} entries={} cause={}", name, pending(), e.getMessage());
+    }
+  }
+
+  private void tick() {
+    try {
+      flush();
+      failing = false;
+    } catch (RuntimeException e) {
+      if (!failing) {
+        LOG.warn("write failed, retrying log={} cause={}", name, e.getMessage());
+      }
+      failing = true;
+    }
+  }
+
+  /** An entry that can never be stored must not block the entries behind it. */
+  private void write(List<T> batch, int attempt) {
+    try {
+      sink.write(batch);
+    } catch (RuntimeException e) {
+      if (e instanceof WeirException known
+          && known.code() == ErrorCode.ALREADY_EXISTS
+          && attempt < CONFLICT_ATTEMPTS_MAX) {
+        // Another process has just inserted a row that this batch now updates.
+        write(batch, attempt + 1);
+        return;
+      }
+      if (e instanceof WeirException known && known.code() != ErrorCode.BAD_REQUEST) {
+        throw e;
+      }
+      if (batch.size() > 1) {
+        batch.forEach(entry -> write(List.of(entry), 1));
+        return;
+      }
+      LOG.error("entry rejected log={}", name, e);
+      synchronized (this) {
+        dropped++;
+      }
+    }
+  }
+
+  private synchronized List<T> peek(int entries) {
+    return pending.stream().limit(entries).toList();
+  }
+
+  private synchronized void remove(int entries) {
+    for (int i = 0; i < entries; i++) {
+      pendingBytes -= sink.bytes(pending.removeFirst());
+    }
+  }
+}

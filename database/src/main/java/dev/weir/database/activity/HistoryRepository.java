@@ -1,0 +1,164 @@
+package dev.weir.database.activity;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.QueryUsage;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.Statements;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The table {@code query_history}, and the usage totals that are derived from it. Thread-safe. */
+final class HistoryRepository {
+  /** A newer version may have stored more fields. */
+  static final ObjectMapper JSON =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+
+  /** The table grows by a twentieth of its limit between two prunings. */
+  private static final int PRUNINGS = 20;
+
+  private final Supplier<MetadataDatabase> database;
+  private final int entriesMax;
+
+  /** Starts at zero, so that a short-lived process prunes too. */
+  private final Map<String, Integer> untilPruning = new ConcurrentHashMap<>();
+
+  /**
+   * @param entriesMax statements that are retained for a tenant
+   */
+  HistoryRepository(Supplier<MetadataDatabase> database, int entriesMax) {
+    this.database = database;
+    this.entriesMax = entriesMax;
+  }
+
+  /** Stores statements and counts their usage, once each however often they are passed. */
+  void insert(List<FinishedQuery> queries) {
+    database
+        .get()
+        .transact(
+            connection -> {
+              List<FinishedQuery> added = insertNew(connection, queries);
+              UsageTotals.add(connection, added);
+              return added;
+            });
+    queries.stream()
+        .collect(Collectors.groupingBy(query -> query.caller().tenant(), Collectors.counting()))
+        .forEach(this::pruneWhenDue);
+  }
+
+  private static List<FinishedQuery> insertNew(Connection connection, List<FinishedQuery> queries)
+      throws SQLException {
+    int[] counts;
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            """
+        INSERT INTO query_history (tenant, id, principal, status) SELECT ?, ?, ?, ?
+        WHERE NOT EXISTS (SELECT 1 FROM query_history WHERE tenant = ? AND id = ?)""")) {
+      for (FinishedQuery query : queries) {
+        insert.setString(1, query.caller().tenant());
+        insert.setString(2, query.status().id());
+        insert.setString(3, query.status().principal());
+        insert.setString(4, toJson(query.status()));
+        insert.setString(5, query.caller().tenant());
+        insert.setString(6, query.status().id());
+        insert.addBatch();
+      }
+      counts = insert.executeBatch();
+    }
+    return IntStream.range(0, counts.length)
+        .filter(i -> counts[i] != 0)
+        .mapToObj(queries::get)
+        .toList();
+  }
+
+  private void pruneWhenDue(String tenant, long inserted) {
+    if (untilPruning.merge(tenant, (int) -inserted, Integer::sum) > 0) {
+      return;
+    }
+    untilPruning.put(tenant, entriesMax / PRUNINGS);
+    database
+        .get()
+        .transact(
+            connection -> {
+              UsageTotals.prune(connection, tenant);
+              Optional<String> newestExpired =
+                  Statements.find(
+                      connection,
+                      "SELECT id FROM query_history WHERE tenant = ?"
+                          + " ORDER BY tenant DESC, id DESC LIMIT 1 OFFSET ?",
+                      row -> row.getString(1),
+                      tenant,
+                      entriesMax);
+              return newestExpired.isEmpty()
+                  ? 0
+                  : Statements.update(
+                      connection,
+                      "DELETE FROM query_history WHERE tenant = ? AND id <= ?",
+                      tenant,
+                      newestExpired.get());
+            });
+  }
+
+  /** H2 reads an index in order only if ORDER BY names all of its columns. */
+  List<QueryStatus> list(Caller caller, int limit) {
+    return caller.admin()
+        ? select("tenant = ? ORDER BY tenant DESC, id DESC LIMIT ?", caller.tenant(), limit)
+        : select(
+            "tenant = ? AND principal = ? ORDER BY tenant DESC, principal DESC, id DESC LIMIT ?",
+            caller.tenant(),
+            caller.principal(),
+            limit);
+  }
+
+  Optional<QueryStatus> find(String id, Caller caller) {
+    return select("tenant = ? AND id = ?", caller.tenant(), id).stream()
+        .filter(status -> caller.admin() || status.principal().equals(caller.principal()))
+        .findFirst();
+  }
+
+  List<QueryUsage> listUsage(Caller caller) {
+    return database.get().transact(connection -> UsageTotals.list(connection, caller));
+  }
+
+  private List<QueryStatus> select(String condition, Object... values) {
+    return database
+        .get()
+        .transact(
+            connection ->
+                Statements.list(
+                    connection,
+                    "SELECT status FROM query_history WHERE " + condition,
+                    row -> fromJson(row.getString(1)),
+                    values));
+  }
+
+  private static String toJson(QueryStatus status) {
+    try {
+      return JSON.writeValueAsString(status);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static QueryStatus fromJson(String json) {
+    try {
+      return JSON.readValue(json, QueryStatus.class);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

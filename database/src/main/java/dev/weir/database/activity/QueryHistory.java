@@ -1,0 +1,132 @@
+package dev.weir.database.activity;
+
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.QueryUsage;
+import dev.weir.database.MetadataDatabase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The finished statements of all gateways, and their usage. Every statement of every protocol is
+ * recorded here, so this is also where statements enter the audit log. Reads include the statements
+ * that this process has buffered. Thread-safe.
+ */
+public final class QueryHistory implements AutoCloseable {
+  /** Statements that are retained for a tenant. Usage totals are not affected by this limit. */
+  public static final int ENTRIES_MAX = 50_000;
+
+  private static final long BUFFER_BYTES_MAX = 48L << 20;
+  private static final int ENTRY_OVERHEAD_BYTES = 600;
+  private static final int COLUMN_BYTES = 120;
+  private static final Pattern QUERY_ID = Pattern.compile("[0-9a-zA-Z-]{1,64}");
+
+  private final HistoryRepository repository;
+  private final AuditLog audit;
+  private final BatchWriter<FinishedQuery> writer;
+
+  /**
+   * @param database called for each batch; may fail while the database is unavailable
+   */
+  public QueryHistory(Supplier<MetadataDatabase> database, AuditLog audit) {
+    this(new HistoryRepository(database, ENTRIES_MAX), audit, BUFFER_BYTES_MAX);
+  }
+
+  QueryHistory(HistoryRepository repository, AuditLog audit, long bufferBytesMax) {
+    this.repository = repository;
+    this.audit = audit;
+    this.writer = new BatchWriter<>("history", bufferBytesMax, new Sink());
+  }
+
+  /** Records a statement without waiting for the database. */
+  public void record(FinishedQuery query) {
+    writer.add(query);
+    QueryStatus status = query.status();
+    ErrorBody.Detail error = status.error();
+    String outcome = error == null ? AuditLog.OK : error.code();
+    if (query.auditObject() != null && status.statementKind() != null) {
+      audit.record(
+          query.caller(),
+          status.statementKind().toLowerCase(Locale.ROOT),
+          query.auditObject(),
+          outcome);
+    } else if (error != null && outcome.equals(ErrorCode.PERMISSION_DENIED.name())) {
+      // Not the statement's text: it may contain row values.
+      audit.recordOnce(query.caller(), "query", error.message(), outcome);
+    }
+  }
+
+  /** The caller's own statements, or those of all users for an administrator; newest first. */
+  public List<QueryStatus> list(Caller caller, int limit) {
+    writer.flush();
+    return repository.list(caller, limit);
+  }
+
+  /** The statement with this id, if the caller ran it or is an administrator. */
+  public Optional<QueryStatus> find(String queryId, Caller caller) {
+    if (!QUERY_ID.matcher(queryId).matches()) {
+      return Optional.empty();
+    }
+    writer.flush();
+    return repository.find(queryId, caller);
+  }
+
+  /** The caller's own usage, or that of all users for an administrator; the latest day first. */
+  public List<QueryUsage> listUsage(Caller caller) {
+    writer.flush();
+    return repository.listUsage(caller);
+  }
+
+  /**
+   * Moves the history files of earlier versions into the database and deletes them. An import that
+   * is interrupted can be repeated.
+   *
+   * @param folder need not exist
+   * @param cluster the ComputeCluster that the statements are attributed to
+   */
+  public void importFiles(Path folder, String cluster) throws IOException {
+    HistoryFiles.importAll(folder, cluster, repository);
+  }
+
+  /** Writes the entries that this process has buffered. */
+  public void flush() {
+    writer.flush();
+  }
+
+  BatchWriter<?> writer() {
+    return writer;
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+  }
+
+  private final class Sink implements BatchWriter.Sink<FinishedQuery> {
+    @Override
+    public void write(List<FinishedQuery> batch) {
+      repository.insert(batch);
+    }
+
+    @Override
+    public long bytes(FinishedQuery query) {
+      QueryStatus status = query.status();
+      return ENTRY_OVERHEAD_BYTES
+          + status.sql().length()
+          + (long) COLUMN_BYTES * status.columns().size();
+    }
+
+    @Override
+    public void dropped(long entries) {
+      audit.recordGap("query history and usage", entries);
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.engine.command.AccessCommand;
+import dev.weir.engine.command.Command;
+import dev.weir.engine.command.ConnectionCommand;
+import dev.weir.engine.command.DataCommand;
+import dev.weir.engine.command.TableCommand;
+import dev.weir.engine.query.QueryContext;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which commands are audited, and how the audit log names their objects: changes of
+ * permissions, of the catalog and of connections, loads and TRUNCATE. Statements that may contain
+ * row values are identified by the table's name, never by their text.
+ */
+final class AuditObjects {
+  private AuditObjects() {}
+
+  /** The object of an audited command; null for any other command. */
+  static @Nullable String of(Command command, QueryContext context) {
+    return switch (command) {
+      case TableCommand.CreateTableAs create -> label("Table", create.table(), context);
+      case TableCommand.CreateView create -> label("View", create.name(), context);
+      case TableCommand.CreateTable create -> label("Table", create.table(), context);
+      case TableCommand.DropRelation drop ->
+          label(drop.view() ? "View" : "Table", drop.name(), context);
+      case TableCommand.Optimize optimize -> null;
+      case TableCommand other -> context.request().sql();
+      case DataCommand.Copy load -> label("Table", load.table(), context);
+      case DataCommand.Truncate truncate -> label("Table", truncate.table(), context);
+      case AccessCommand access -> context.request().sql();
+      case ConnectionCommand.CreateConnection create -> "Connection " + create.name();
+      case ConnectionCommand.DropConnection drop -> "Connection " + drop.name();
+      default -> null;
+    };
+  }
+
+  private static String label(String kind, TableIdentifier name, QueryContext context) {
+    return kind
+        + " "
+        + (name.hasNamespace() ? name : context.defaultNamespace() + "." + name.name());
+  }
+}
