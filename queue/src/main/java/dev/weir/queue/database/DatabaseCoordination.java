@@ -26,10 +26,13 @@ public final class DatabaseCoordination implements Coordination {
    * @param listeners of this process
    */
   DatabaseCoordination(MetadataDatabase database, QueueLimits limits, Listeners listeners) {
-    this.topics =
-        database.kind() == DatabaseKind.POSTGRESQL
-            ? new PostgresTopics(database, listeners)
-            : listeners;
+    if (database.kind() != DatabaseKind.POSTGRESQL) {
+      this.topics = listeners;
+    } else if (database.isProxied()) {
+      this.topics = new PolledTopics(database, listeners);
+    } else {
+      this.topics = new PostgresTopics(database, listeners);
+    }
     this.jobs = new DatabaseJobs(database, limits, topics);
     this.locks = new DatabaseLocks(database, LOCK_LEASES * limits.leaseMillis());
   }
@@ -53,6 +56,8 @@ public final class DatabaseCoordination implements Coordination {
   public void close() {
     jobs.close();
     if (topics instanceof PostgresTopics open) {
+      open.close();
+    } else if (topics instanceof PolledTopics open) {
       open.close();
     }
   }

@@ -67,11 +67,13 @@ final class PostgresTopics implements Topics, AutoCloseable {
   }
 
   private void listen() {
+    boolean failing = false;
     while (closed.getCount() > 0) {
       try (Connection connection = database.connect();
           Statement statement = connection.createStatement()) {
         statement.execute("LISTEN " + CHANNEL);
         listening.countDown();
+        failing = false;
         PGConnection postgres = connection.unwrap(PGConnection.class);
         while (closed.getCount() > 0) {
           deliver(postgres.getNotifications(WAIT_MILLIS));
@@ -79,7 +81,12 @@ final class PostgresTopics implements Topics, AutoCloseable {
         // The pool gives the connection to others.
         statement.execute("UNLISTEN " + CHANNEL);
       } catch (SQLException | WeirException e) {
-        LOG.atWarn().addKeyValue("reason", e.getMessage()).log("messages are missed for a moment");
+        if (!failing) {
+          LOG.atWarn()
+              .addKeyValue("reason", e.getMessage())
+              .log("messages are missed until the metadata DB is back");
+        }
+        failing = true;
         pause();
       }
     }

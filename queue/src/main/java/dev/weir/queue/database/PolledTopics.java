@@ -1,0 +1,140 @@
+package dev.weir.queue.database;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.Statements;
+import dev.weir.queue.Listeners;
+import dev.weir.queue.Topics;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Messages through a table that every process polls. For PostgreSQL behind a connection pooler:
+ * PgBouncer in transaction mode accepts LISTEN but delivers no notifications. Thread-safe.
+ */
+final class PolledTopics implements Topics, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PolledTopics.class);
+  private static final long POLL_MILLIS = 100;
+  private static final long RETENTION_MILLIS = TimeUnit.MINUTES.toMillis(2);
+  private static final int BATCH_MAX = 500;
+
+  /** One message in so many deletes those older than the retention. */
+  private static final int SWEEP_EVERY = 100;
+
+  /** The key of an advisory lock: "weir" in ASCII. */
+  private static final long PUBLISH_LOCK = 0x77656972L;
+
+  private final MetadataDatabase database;
+  private final Listeners listeners;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** The id of the last delivered message. Confined to the polling thread once it has started. */
+  private long position;
+
+  private record Message(long id, String topic, String text) {}
+
+  PolledTopics(MetadataDatabase database, Listeners listeners) {
+    this.database = database;
+    this.listeners = listeners;
+    this.position = database.transact(PolledTopics::lastId);
+    Thread.ofPlatform().daemon().name("topics").start(this::poll);
+  }
+
+  @Override
+  public void publish(String topic, String message) {
+    Listeners.requireShort(topic, message);
+    database.transact(connection -> insert(connection, topic, message));
+  }
+
+  private static long insert(Connection connection, String topic, String message)
+      throws SQLException {
+    // Messages need not survive a crash, and a flush would be made under the lock.
+    Statements.update(connection, "SET LOCAL synchronous_commit = off");
+    long now = Statements.now(connection);
+    // Ids must become visible in order, or a reader would skip a message that commits late.
+    Statements.list(connection, "SELECT pg_advisory_xact_lock(?)", row -> true, PUBLISH_LOCK);
+    long id =
+        Statements.find(
+                connection,
+                "INSERT INTO topic_message (topic, message, created_at) VALUES (?, ?, ?) RETURNING id",
+                row -> row.getLong(1),
+                topic,
+                message,
+                now)
+            .orElseThrow();
+    if (id % SWEEP_EVERY == 0) {
+      Statements.update(
+          connection, "DELETE FROM topic_message WHERE created_at < ?", now - RETENTION_MILLIS);
+    }
+    return id;
+  }
+
+  @Override
+  public Subscription subscribe(String topic, Consumer<String> listener) {
+    return listeners.subscribe(topic, listener);
+  }
+
+  private void poll() {
+    boolean failed = false;
+    int delivered = 0;
+    while (!isClosedWithin(delivered == BATCH_MAX ? 0 : POLL_MILLIS)) {
+      try {
+        if (failed) {
+          // After a crash or failover the newest ids may be gone, and be assigned again.
+          position = Math.min(position, database.transact(PolledTopics::lastId));
+        }
+        delivered = deliver();
+        failed = false;
+      } catch (WeirException e) {
+        if (!failed && closed.getCount() > 0) {
+          LOG.atWarn().addKeyValue("reason", e.getMessage()).log("messages are delayed");
+        }
+        failed = true;
+        delivered = 0;
+      }
+    }
+  }
+
+  private int deliver() {
+    List<Message> messages =
+        database.transact(
+            connection ->
+                Statements.list(
+                    connection,
+                    "SELECT id, topic, message FROM topic_message WHERE id > ? ORDER BY id LIMIT ?",
+                    row -> new Message(row.getLong(1), row.getString(2), row.getString(3)),
+                    position,
+                    BATCH_MAX));
+    for (Message message : messages) {
+      position = message.id();
+      listeners.publish(message.topic(), message.text());
+    }
+    return messages.size();
+  }
+
+  private static long lastId(Connection connection) throws SQLException {
+    return Statements.find(
+            connection, "SELECT COALESCE(MAX(id), 0) FROM topic_message", row -> row.getLong(1))
+        .orElseThrow();
+  }
+
+  private boolean isClosedWithin(long millis) {
+    try {
+      return closed.await(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return true;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}
