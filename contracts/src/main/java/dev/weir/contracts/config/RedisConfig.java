@@ -1,10 +1,16 @@
 package dev.weir.contracts.config;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.weir.contracts.config.RedisServers.Topology;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Redis that carries jobs, locks and messages between web servers.
  *
- * @param address {@code redis://HOST:PORT}, or {@code rediss://} over TLS; without secrets
+ * @param servers where it is
  * @param database number of the logical database
  * @param user null: the default one
  * @param password null: none is sent
@@ -21,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefix what its keys begin with, so that warehouses can share a Redis
  */
 public record RedisConfig(
-    String address,
+    RedisServers servers,
     int database,
     @Nullable String user,
     @Nullable String password,
@@ -31,54 +37,98 @@ public record RedisConfig(
   /** What {@link #prefix} is when nothing else is said. */
   public static final String PREFIX_DEFAULT = "weir";
 
-  private static final int PORT_DEFAULT = 6379;
-  private static final Pattern DATABASE = Pattern.compile("/?|/(\\d{1,4})");
+  private static final Pattern URL =
+      Pattern.compile(
+          "redis(?<tls>s)?(?:\\+(?<topology>sentinel|cluster))?://(?<user>[^/@]*@)?(?<hosts>[^/@?#]+)(?<path>/.*)?");
+  private static final Pattern PATH = Pattern.compile("(?:/(?<database>\\d{1,4})?)?");
+  private static final Pattern SENTINEL_PATH =
+      Pattern.compile("/(?<master>[\\w.:-]+)" + PATH.pattern());
 
   /**
-   * Reads {@code redis[s]://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}.
+   * Parses one of these URLs. Each may begin with {@code rediss} for TLS, and may have {@code
+   * [USER]:PASSWORD@} before its first host.
+   *
+   * <ul>
+   *   <li>{@code redis://HOST[:PORT][/DATABASE]}
+   *   <li>{@code redis+sentinel://HOST[:PORT],…/MASTER_NAME[/DATABASE]}
+   *   <li>{@code redis+cluster://HOST[:PORT],…}
+   * </ul>
    *
    * @throws WeirException INVALID_CONFIGURATION; it does not repeat the URL, which may have a
    *     password in it
    */
   public static RedisConfig parse(String url) {
-    URI uri;
-    try {
-      uri = new URI(url.strip());
-    } catch (URISyntaxException e) {
+    Matcher parts = URL.matcher(url.strip());
+    if (!parts.matches()) {
       throw invalid();
     }
-    Matcher database = DATABASE.matcher(uri.getPath() == null ? "" : uri.getPath());
-    boolean known = "redis".equals(uri.getScheme()) || "rediss".equals(uri.getScheme());
-    if (!known || uri.getHost() == null || !database.matches() || uri.getRawQuery() != null) {
+    Topology topology =
+        Topology.valueOf(
+            requireNonNullElse(parts.group("topology"), "single").toUpperCase(Locale.ROOT));
+    boolean sentinel = topology == Topology.SENTINEL;
+    Matcher path =
+        (sentinel ? SENTINEL_PATH : PATH).matcher(requireNonNullElse(parts.group("path"), ""));
+    String credentials = requireNonNullElse(parts.group("user"), "");
+    List<URI> nodes =
+        Arrays.stream(parts.group("hosts").split(",", -1))
+            .map(host -> node(credentials + host))
+            .toList();
+    if (!path.matches() || (topology == Topology.SINGLE && nodes.size() > 1)) {
       throw invalid();
     }
-    UrlUser user = UrlUser.of(uri);
+    int database = Integer.parseInt(requireNonNullElse(path.group("database"), "0"));
+    if (topology == Topology.CLUSTER && database != 0) {
+      throw invalid();
+    }
+    List<String> hosts =
+        nodes.stream()
+            .map(
+                node ->
+                    node.getHost()
+                        + ":"
+                        + (node.getPort() < 0 ? topology.defaultPort() : node.getPort()))
+            .toList();
+    UrlUser user = UrlUser.of(nodes.getFirst());
     return new RedisConfig(
-        uri.getScheme()
-            + "://"
-            + uri.getHost()
-            + ":"
-            + (uri.getPort() < 0 ? PORT_DEFAULT : uri.getPort()),
-        database.group(1) == null ? 0 : Integer.parseInt(database.group(1)),
+        new RedisServers(
+            topology, parts.group("tls") != null, hosts, sentinel ? path.group("master") : null),
+        database,
         user.name(),
         user.password(),
         null,
         PREFIX_DEFAULT);
   }
 
+  private static URI node(String authority) {
+    try {
+      URI uri = new URI("redis://" + authority);
+      if (uri.getHost() == null || uri.getRawQuery() != null || uri.getRawFragment() != null) {
+        throw invalid();
+      }
+      return uri;
+    } catch (URISyntaxException e) {
+      throw invalid();
+    }
+  }
+
   private static WeirException invalid() {
     return new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
         PodEnvironment.REDIS_URL + " is no URL of a Redis",
-        "Write it like redis://redis.analytics:6379, or rediss:// for TLS; a number after a slash"
-            + " names the database.");
+        "Write redis://HOST:6379[/DATABASE], redis+sentinel://HOST:26379,HOST:26379/MASTER_NAME or"
+            + " redis+cluster://HOST:6379,HOST:6379; begin with rediss for TLS.");
+  }
+
+  /** The URL of the servers, without credentials. */
+  public String address() {
+    return servers.url();
   }
 
   /** The same with what is not in the URL; what is empty or null stays. */
   public RedisConfig with(
       String otherUser, String otherPassword, @Nullable Path otherAuthorities, String otherPrefix) {
     return new RedisConfig(
-        address,
+        servers,
         database,
         otherUser.isEmpty() ? user : otherUser,
         otherPassword.isEmpty() ? password : otherPassword,
@@ -89,6 +139,6 @@ public record RedisConfig(
   /** Without the password: records are printed. */
   @Override
   public String toString() {
-    return "RedisConfig[address=" + address + ", database=" + database + ", user=" + user + "]";
+    return "RedisConfig[address=" + address() + ", database=" + database + ", user=" + user + "]";
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.WeirException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,22 @@ class RedisConfigTest {
     assertThat(config.with("bob", "other", null, "a/b").password()).isEqualTo("other");
   }
 
+  @Test
+  void shouldParseSentinelAndClusterUrls() {
+    RedisConfig sentinel = RedisConfig.parse("rediss+sentinel://ada:a,b@one,[::1]:5000/jobs/2");
+    RedisConfig cluster = RedisConfig.parse("redis+cluster://one,two:7001");
+
+    assertThat(sentinel.address()).isEqualTo("rediss+sentinel://one:26379,[::1]:5000/jobs");
+    assertThat(sentinel.servers().nodeUrls())
+        .containsExactly("rediss://one:26379", "rediss://[::1]:5000");
+    assertThat(sentinel.database()).isEqualTo(2);
+    assertThat(sentinel.password()).isEqualTo("a,b");
+    assertThat(cluster.servers())
+        .isEqualTo(
+            new RedisServers(
+                RedisServers.Topology.CLUSTER, false, List.of("one:6379", "two:7001"), null));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -41,6 +58,10 @@ class RedisConfigTest {
         "redis:secret",
         "redis://a b:secret@x",
         "redis://:secret@redis/db",
+        "redis://:secret@one,two",
+        "redis+sentinel://:secret@one",
+        "redis+cluster://:secret@one/1",
+        "redis+cluster://:secret@one,",
         "redis://:secret@redis/1?x=1",
         "redis://:secret@redis:port"
       })

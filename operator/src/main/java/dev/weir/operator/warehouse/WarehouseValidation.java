@@ -49,7 +49,8 @@ final class WarehouseValidation {
     if (redis != null && !isRead(() -> RedisConfig.parse(redis.url()))) {
       problems.add(
           "spec.redis.external.url: no URL of a Redis; for example: redis://redis.analytics:6379, or"
-              + " rediss://redis.analytics:6379 over TLS");
+              + " rediss://redis.analytics:6379 over TLS, redis+sentinel://one:26379,two:26379/mymaster"
+              + " or redis+cluster://one:6379,two:6379");
     }
     ExternalService search = spec.search() == null ? null : spec.search().external();
     if (search != null && !isRead(() -> SearchConfig.parse(search.url()))) {

@@ -8,15 +8,11 @@ import dev.weir.queue.Locks;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.Topics;
 import dev.weir.queue.database.LeftJobs;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.redisson.api.RedissonClient;
-import org.redisson.api.redisnode.RedisMaster;
-import org.redisson.api.redisnode.RedisNode.InfoSection;
-import org.redisson.api.redisnode.RedisNodes;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -34,6 +30,7 @@ public final class RedisCoordination implements Coordination {
   private static final long LOOK_SECONDS = 5;
 
   private final RedisLink redis;
+  private final RedisHealth health;
   private final LeftJobs left;
   private final RedisTopics topics;
   private final RedisJobs jobs;
@@ -50,6 +47,7 @@ public final class RedisCoordination implements Coordination {
    */
   public RedisCoordination(RedisConfig config, QueueLimits limits, LeftJobs left) {
     this.redis = new RedisLink(config);
+    this.health = new RedisHealth(redis, config);
     this.left = left;
     this.topics = new RedisTopics(redis);
     watch.execute(this::look);
@@ -58,25 +56,38 @@ public final class RedisCoordination implements Coordination {
     watch.scheduleWithFixedDelay(this::takeOver, 0, LOOK_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Listens, and tells how Redis is when that changes. */
+  /** Updates the status, and returns whether Redis accepts jobs. */
   private boolean look() {
     Carrier now;
-    boolean well = false;
+    boolean acceptsJobs = false;
+    // Subscribe first: messages also work on a Redis that is full.
+    WeirException notSubscribed = subscribe();
     try {
-      topics.listen();
-      String problems = RedisSettings.problems(info(), appendFsync());
-      well = problems.isEmpty();
-      now = new Carrier(Carrier.REDIS, true, well ? "jobs, locks and messages" : problems);
+      now = health.check();
+      acceptsJobs = true;
+      if (now.answers() && notSubscribed != null) {
+        now = new Carrier(Carrier.REDIS, false, notSubscribed.getMessage());
+      }
     } catch (WeirException e) {
       now = new Carrier(Carrier.REDIS, false, e.getMessage());
     }
     if (!now.equals(carrier)) {
       carrier = now;
-      LOG.atLevel(well ? Level.INFO : Level.WARN)
+      LOG.atLevel(now.detail().equals(RedisHealth.HEALTHY) ? Level.INFO : Level.WARN)
           .addKeyValue("detail", now.detail())
-          .log(now.answers() ? "Redis answers" : "Redis does not answer");
+          .log(now.answers() ? "Redis is healthy" : "Redis is unhealthy");
     }
-    return now.answers();
+    return acceptsJobs;
+  }
+
+  /** The failure, if any; the health check usually knows its cause better. */
+  private @Nullable WeirException subscribe() {
+    try {
+      topics.listen();
+      return null;
+    } catch (WeirException e) {
+      return e;
+    }
   }
 
   private void takeOver() {
@@ -86,27 +97,10 @@ public final class RedisCoordination implements Coordination {
       }
     } catch (RuntimeException e) {
       // The next time may do: a task that fails is not called again.
-      LOG.atWarn().setCause(e).log("jobs of the metadata DB were not taken over");
+      LOG.atWarn()
+          .addKeyValue("reason", e.getMessage())
+          .log("jobs of the metadata DB were not taken over");
     }
-  }
-
-  private Map<String, String> info() {
-    return redis.ask(client -> server(client).infoAsync(InfoSection.DEFAULT));
-  }
-
-  /** Empty where Redis is looked after by others who do not let it be asked. */
-  private String appendFsync() {
-    try {
-      return redis
-          .ask(client -> server(client).getConfigAsync("appendfsync"))
-          .getOrDefault("appendfsync", "");
-    } catch (WeirException e) {
-      return "";
-    }
-  }
-
-  private static RedisMaster server(RedissonClient client) {
-    return client.getRedisNodes(RedisNodes.SINGLE).getInstance();
   }
 
   @Override

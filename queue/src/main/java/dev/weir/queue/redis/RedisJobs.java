@@ -69,8 +69,12 @@ final class RedisJobs implements JobQueue, AutoCloseable {
   }
 
   private List<String> call(String name, Object... arguments) {
-    Object[] all = Stream.concat(Stream.of(name), Arrays.stream(arguments)).toArray();
-    return grace.observe(() -> redis.run(SCRIPT, all));
+    return redis.run(SCRIPT, Stream.concat(Stream.of(name), Arrays.stream(arguments)).toArray());
+  }
+
+  /** A worker's call. These pass at maxmemory, so a failure means that claims cannot be renewed. */
+  private List<String> callObserved(String name, Object... arguments) {
+    return grace.observe(() -> call(name, arguments));
   }
 
   @Override
@@ -247,7 +251,7 @@ final class RedisJobs implements JobQueue, AutoCloseable {
     while (true) {
       String expired = grace.isOver(started) ? "expired" : "";
       List<String> answer =
-          call(
+          callObserved(
               "claim",
               Stream.concat(Stream.of(worker, lease, limits.leaseMillis(), expired), kinds.stream())
                   .toArray());
@@ -264,7 +268,7 @@ final class RedisJobs implements JobQueue, AutoCloseable {
   @Override
   public Claim.Standing renew(Claim claim, JobProgress progress) {
     return Claim.Standing.valueOf(
-        call(
+        callObserved(
                 "renew",
                 claim.job().id(),
                 claim.lease(),
@@ -300,7 +304,7 @@ final class RedisJobs implements JobQueue, AutoCloseable {
 
   private boolean leave(Claim claim, JobState state, long delayMillis, Object... fields) {
     Stream<Object> claimed = Stream.of(claim.job().id(), claim.lease(), state, delayMillis);
-    return call("leave", Stream.concat(claimed, Arrays.stream(fields)).toArray())
+    return callObserved("leave", Stream.concat(claimed, Arrays.stream(fields)).toArray())
         .getFirst()
         .equals(Claim.Standing.HELD.name());
   }

@@ -6,8 +6,10 @@ import java.util.UUID;
 
 /** Locks as keys that expire. Thread-safe. */
 final class RedisLocks implements Locks {
+  // The deletion lets the script pass at maxmemory, as in jobs.lua.
   private static final String TAKE =
-      "return {redis.call('SET', KEYS[1] .. 'lock:' .. ARGV[1], ARGV[2], 'NX', 'PX', ARGV[3])"
+      "redis.call('DEL', KEYS[1] .. 'none')"
+          + " return {redis.call('SET', KEYS[1] .. 'lock:' .. ARGV[1], ARGV[2], 'NX', 'PX', ARGV[3])"
           + " and 'held' or 'taken'}";
   private static final String RENEW = ifHeld("redis.call('PEXPIRE', key, ARGV[3])");
   private static final String FREE = ifHeld("redis.call('DEL', key)");

@@ -3,28 +3,37 @@ package dev.weir.queue.redis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** What jobs need of Redis' own settings: that it keeps what it has acknowledged. Pure. */
+/**
+ * Checks that Redis is set up to retain acknowledged jobs. A setting that cannot be read causes no
+ * warning. Pure.
+ */
 final class RedisSettings {
   private RedisSettings() {}
 
   /**
-   * What is wrong, in plain words and with the settings that help; empty: nothing.
+   * Warnings with the settings to change; empty if there are none.
    *
-   * @param info of the command INFO
-   * @param appendFsync the setting; empty where Redis does not tell it
+   * @param info the fields of INFO; empty if it is denied
+   * @param appendFsync the setting; null if CONFIG is denied, as on managed services, which have
+   *     their own means of persistence
    */
-  static String problems(Map<String, String> info, String appendFsync) {
+  static String problems(Map<String, String> info, @Nullable String appendFsync) {
     List<String> problems = new ArrayList<>();
-    if (!"1".equals(info.get("aof_enabled"))) {
-      problems.add("It loses jobs when it restarts: set appendonly to yes.");
-    } else if (!appendFsync.isEmpty() && !appendFsync.equals("always")) {
-      problems.add(
-          "It loses the jobs of the last second when its machine loses power: set appendfsync to"
-              + " always where that matters.");
+    boolean replicated = !info.getOrDefault("connected_slaves", "0").equals("0");
+    if (appendFsync != null && !replicated) {
+      if ("0".equals(info.get("aof_enabled"))) {
+        problems.add("It loses jobs when it restarts: set appendonly to yes.");
+      } else if (info.containsKey("aof_enabled") && !appendFsync.equals("always")) {
+        problems.add(
+            "It loses the jobs of the last second when its machine loses power: set appendfsync to"
+                + " always where that matters.");
+      }
     }
-    String policy = info.getOrDefault("maxmemory_policy", "noeviction");
-    if (!policy.equals("noeviction")) {
+    // The volatile policies evict only keys that expire, and jobs do not.
+    String policy = info.getOrDefault("maxmemory_policy", "");
+    if (policy.startsWith("allkeys")) {
       problems.add(
           "It deletes jobs when its memory is full: set maxmemory-policy to noeviction, not "
               + policy

@@ -31,6 +31,12 @@ local function of(tenant, principal)
   return #tenant .. ':' .. tenant .. (principal == '' and '' or ':' .. principal)
 end
 
+-- At maxmemory, Redis refuses a script only if its first write can allocate memory. Calls that work off accepted jobs
+-- therefore begin with a deletion; only submit and adopt are refused.
+local function allowAtMaxmemory()
+  redis.call('DEL', root .. 'none')
+end
+
 local function load(id)
   local flat = redis.call('HGETALL', root .. 'job:' .. id)
   if #flat == 0 then return nil end
@@ -48,7 +54,8 @@ local function ready(job, due)
   local priority = math.max(-PRIORITY_MAX, math.min(PRIORITY_MAX, tonumber(job.priority)))
   redis.call('ZADD', root .. 'ready:' .. job.kind, job.turn - priority * TURNS, job.id)
   redis.call('ZADD', root .. 'since', due, job.id)
-  redis.call('PUBLISH', root .. 'messages', 'jobs\n' .. job.kind)
+  -- An ACL may deny the channel. The job is stored by now, and workers also poll.
+  redis.pcall('PUBLISH', root .. 'messages', 'jobs\n' .. job.kind)
 end
 
 -- Has a job wait, whose state and time are written already.
@@ -145,6 +152,7 @@ function calls.cancel(id)
     redis.call('ZADD', root .. 'ended:' .. job.tenant, now, id)
     redis.call('HSET', root .. 'job:' .. id, 'state', 'CANCELLED', 'endedAt', now)
   elseif job and job.state == 'RUNNING' then
+    allowAtMaxmemory()
     redis.call('HSET', root .. 'job:' .. id, 'stopping', 1)
   end
   return answer(id)
@@ -246,6 +254,7 @@ function calls.renew(id, lease, leaseMillis, percent, message, checkpoint)
   local key = root .. 'job:' .. id
   local held = redis.call('HMGET', key, 'lease', 'stopping')
   if held[1] ~= lease then return {'LOST'} end
+  allowAtMaxmemory()
   redis.call('ZADD', root .. 'leases', now + leaseMillis, id)
   redis.call('HSET', key, 'percent', percent, 'message', message, 'checkpoint', checkpoint)
   return {held[2] and 'STOPPING' or 'HELD'}

@@ -2,6 +2,7 @@ package dev.weir.queue.redis;
 
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.testing.TestingPorts;
+import dev.weir.queue.TestingPrograms;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +36,42 @@ public final class TestingRedis implements AutoCloseable {
    */
   public static TestingRedis start(Path folder, String... settings)
       throws IOException, InterruptedException {
+    return start(embedded(folder), folder, settings);
+  }
+
+  /** As {@link #start}, with the installed Redis 7 or newer; skips the test if there is none. */
+  static TestingRedis startInstalled(Path folder, String... settings)
+      throws IOException, InterruptedException {
+    return start(TestingPrograms.require("redis-server"), folder, settings);
+  }
+
+  /** Starts a Sentinel that monitors {@code master} as "jobs" and fails over on its own. */
+  static TestingRedis startSentinel(Path folder, TestingRedis master, String... settings)
+      throws IOException, InterruptedException {
     int port = TestingPorts.findFree();
-    List<String> command = new ArrayList<>();
-    command.add(ExecutableProvider.newJarResourceProvider(folder.toFile()).get().getPath());
+    Path file =
+        Files.writeString(
+            folder.resolve("sentinel.conf"),
+            """
+            port %d
+            bind 127.0.0.1
+            sentinel monitor jobs 127.0.0.1 %d 1
+            sentinel down-after-milliseconds jobs 2000
+            sentinel failover-timeout jobs 5000
+            %s
+            """
+                .formatted(port, master.port, String.join("\n", settings)));
+    return new TestingRedis(List.of(embedded(folder), file.toString(), "--sentinel"), port);
+  }
+
+  private static String embedded(Path folder) throws IOException {
+    return ExecutableProvider.newJarResourceProvider(folder.toFile()).get().getPath();
+  }
+
+  private static TestingRedis start(String program, Path folder, String... settings)
+      throws IOException, InterruptedException {
+    int port = TestingPorts.findFree();
+    List<String> command = new ArrayList<>(List.of(program));
     command.addAll(List.of("--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", ""));
     command.addAll(List.of("--appendonly", "yes", "--appendfsync", "always"));
     command.addAll(List.of("--dir", folder.toString()));
@@ -62,14 +97,22 @@ public final class TestingRedis implements AutoCloseable {
     }
   }
 
-  /** The first line of the answer to a command; empty when there is none. */
-  private String ask(String line) {
+  /** The reply to a command: a bulk string, or else its first line; empty when there is none. */
+  String ask(String line) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
       BufferedReader answer =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-      return String.valueOf(answer.readLine());
+      String first = String.valueOf(answer.readLine());
+      if (!first.matches("\\$\\d+")) {
+        return first;
+      }
+      StringBuilder bulk = new StringBuilder();
+      for (int i = Integer.parseInt(first.substring(1)); i > 0; i--) {
+        bulk.append((char) answer.read());
+      }
+      return bulk.toString();
     } catch (IOException e) {
       return "";
     }
@@ -77,7 +120,12 @@ public final class TestingRedis implements AutoCloseable {
 
   /** Deletes everything. */
   void clear() {
-    String answer = ask("FLUSHALL");
+    require("FLUSHALL");
+  }
+
+  /** Runs a command that must reply OK. */
+  void require(String line) {
+    String answer = ask(line);
     if (!answer.equals("+OK")) {
       throw new UncheckedIOException(new IOException("Redis says: " + answer));
     }
