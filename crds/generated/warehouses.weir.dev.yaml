@@ -443,7 +443,7 @@ spec:
                     minimum: 1.0
                     type: integer
                   secretRef:
-                    description: Secret with the keys `username` and `password`.
+                    description: Secret with `username` and `password`, or OAuth2 keys.
                     properties:
                       name:
                         description: Name of the object, in the same namespace.

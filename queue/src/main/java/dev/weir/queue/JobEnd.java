@@ -21,6 +21,14 @@ public sealed interface JobEnd {
    */
   record Failed(ErrorBody.Detail error, boolean again) implements JobEnd {}
 
+  /**
+   * It failed, and its handler has a retry policy of its own: the attempt does not count.
+   *
+   * @param error shown while the job waits
+   * @param delayMillis until it runs again, from its checkpoint
+   */
+  record Deferred(ErrorBody.Detail error, long delayMillis) implements JobEnd {}
+
   /** Somebody wanted it cancelled, and it is. */
   record Cancelled() implements JobEnd {}
 

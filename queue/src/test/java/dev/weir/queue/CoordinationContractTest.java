@@ -183,6 +183,28 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
+  void shouldDeferAJobWithoutUsingAnAttempt() throws InterruptedException {
+    // Given
+    JobQueue jobs = process(LONG).jobs();
+    String id = jobs.submit(job("ada").withAttemptsMax(1)).id();
+    Claim first = claim(jobs);
+    jobs.renew(first, new JobProgress(50, "", "sent to ada"));
+
+    // When
+    jobs.end(first, new JobEnd.Deferred(failure("greylisted"), 1));
+    Claim second = claim(jobs);
+    jobs.end(second, new JobEnd.Deferred(failure("throttled"), 3_600_000));
+
+    // Then
+    assertThat(second.job().attempt()).isEqualTo(1);
+    assertThat(second.job().progress().checkpoint()).isEqualTo("sent to ada");
+    assertThat(claimNow(jobs)).isEmpty();
+    Job waiting = jobs.find(id).orElseThrow();
+    assertThat(waiting.state()).isEqualTo(JobState.QUEUED);
+    assertThat(waiting.error().message()).isEqualTo("throttled");
+  }
+
+  @Test
   void shouldStartByPriorityAndLetPrincipalsTakeTurns() throws InterruptedException {
     // Given somebody with many jobs before others come
     JobQueue jobs = process(LONG).jobs();

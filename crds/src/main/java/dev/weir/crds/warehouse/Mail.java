@@ -19,7 +19,7 @@ public record Mail(
     @Default("true") @JsonPropertyDescription("Refuse to send without TLS.") Boolean startTls,
     @Required @Size(min = 3, max = 320) @JsonPropertyDescription("Sender of every mail.")
         String from,
-    @JsonPropertyDescription("Secret with the keys `username` and `password`.")
+    @JsonPropertyDescription("Secret with `username` and `password`, or OAuth2 keys.")
         @Nullable ObjectRef secretRef) {
 
   public Mail {

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -399,6 +400,50 @@ class ReportIT {
       assertThat(still.at("/runs/0/state").asText()).isEqualTo("QUIET");
       assertThat(still.at("/runs/0/alerting").asBoolean()).isTrue();
       assertThat(still.toString()).doesNotContain("/secret");
+    } finally {
+      service.stop(0);
+    }
+  }
+
+  @Test
+  void shouldRetryOnlyTheRecipientThatIsThrottled() throws Exception {
+    // Given a service that throttles its first request
+    TestingApi admin = prepare();
+    List<String> keys = new CopyOnWriteArrayList<>();
+    HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    service.createContext(
+        "/",
+        exchange -> {
+          keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+          exchange.getResponseHeaders().add("Retry-After", "1");
+          exchange.sendResponseHeaders(keys.size() == 1 ? 429 : 204, -1);
+          exchange.close();
+        });
+    service.start();
+    try {
+      apply(
+          admin,
+          HEAD.formatted("throttled", "Throttled")
+              + """
+                  content: { sql: SELECT * FROM sent }
+                  recipients:
+                    - webhook: { url: "http://127.0.0.1:%d/" }
+                    - mail: { to: [once@example.com] }
+                  failuresTo: calm@example.com
+                """
+                  .formatted(service.getAddress().getPort()));
+
+      // When
+      JsonNode run = run(admin, "throttled");
+
+      // Then
+      assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
+      assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
+      assertThat(mailsTo("once@example.com")).hasSize(1);
+      assertThat(mailsTo("calm@example.com")).isEmpty();
+      String job = keys.getFirst().substring(0, keys.getFirst().indexOf('.'));
+      assertThat(TestingApi.json(admin.get("/api/v1/jobs/" + job)).path("attempt").asInt())
+          .isEqualTo(1);
     } finally {
       service.stop(0);
     }

@@ -374,6 +374,14 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
               return switch (end) {
                 case JobEnd.Succeeded done -> succeed(connection, claim, done.result(), now);
                 case JobEnd.Failed failed -> fail(connection, claim, failed, now);
+                case JobEnd.Deferred deferred ->
+                    move(
+                        connection,
+                        claim,
+                        JobState.QUEUED,
+                        now + deferred.delayMillis(),
+                        JobFailures.write(deferred.error()),
+                        1);
                 case JobEnd.Cancelled cancelled ->
                     move(connection, claim, JobState.CANCELLED, now, null, 0);
                 case JobEnd.Released released ->

@@ -286,6 +286,15 @@ final class RedisJobs implements JobQueue, AutoCloseable {
       case JobEnd.Succeeded done ->
           leave(claim, JobState.SUCCEEDED, 0, "percent", 100, "result", orNothing(done.result()));
       case JobEnd.Failed failed -> fail(claim, failed.error(), failed.again());
+      case JobEnd.Deferred deferred ->
+          leave(
+              claim,
+              JobState.QUEUED,
+              deferred.delayMillis(),
+              "attempt",
+              attempt - 1,
+              "failure",
+              JobFailures.write(deferred.error()));
       case JobEnd.Cancelled cancelled -> leave(claim, JobState.CANCELLED, 0);
       case JobEnd.Released released -> leave(claim, JobState.QUEUED, 0, "attempt", attempt - 1);
     };

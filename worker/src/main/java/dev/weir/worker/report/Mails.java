@@ -9,23 +9,25 @@ import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Part;
-import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
-import jakarta.mail.Transport;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import jakarta.mail.util.ByteArrayDataSource;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Date;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import java.util.regex.Pattern;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
 /** Sends mails through the server of the installation. Thread-safe. */
@@ -35,16 +37,19 @@ final class Mails {
   /** What a usual mail server takes, once it is written for mails. */
   private static final int FILE_BYTES_MAX = 18_000_000;
 
-  private static final String SECRET = "mail";
+  static final String SECRET = "mail";
+  private static final Pattern SIZE_LIMIT = Pattern.compile("[1-9]\\d{0,17}");
   private static final int SMTP = 587;
   private static final int SMTPS = 465;
 
   private final ReportSettings settings;
   private final SecretFolder secrets;
+  private final MailTokens tokens;
 
   Mails(ReportSettings settings, SecretFolder secrets) {
     this.settings = settings;
     this.secrets = secrets;
+    this.tokens = new MailTokens(secrets, InstantSource.system());
   }
 
   /**
@@ -78,44 +83,61 @@ final class Mails {
               .formatted(mail.file().bytes().length, FILE_BYTES_MAX),
           "Show fewer rows, or send it to a bucket.");
     }
-    Session session = Session.getInstance(properties(server));
-    try (Transport transport = session.getTransport()) {
+    boolean oauth = tokens.isConfigured();
+    Properties properties = properties(server);
+    if (oauth) {
+      properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
+    }
+    Session session = Session.getInstance(properties);
+    try (SMTPTransport transport = (SMTPTransport) session.getTransport()) {
       MimeMessage message = message(session, mail);
-      Optional<String> user = secrets.find(SECRET, "username");
-      transport.connect(
-          user.orElse(null), user.isEmpty() ? null : secrets.require(SECRET, "password"));
+      logIn(transport, server.getHost(), oauth);
+      requireFits(transport, server.getHost(), message);
       transport.sendMessage(message, message.getAllRecipients());
     } catch (AddressException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "\"" + mail.to() + "\" is no mail address: " + reason(e),
-          "Check the address.",
-          e);
-    } catch (AuthenticationFailedException e) {
-      throw new WeirException(
-          ErrorCode.INVALID_CONFIGURATION,
-          "The mail server " + server.getHost() + " refuses the name or the password.",
-          "Check the secret \"" + SECRET + "\".",
-          e);
-    } catch (SendFailedException e) {
-      if (mayPass(e)) {
-        throw new WeirException(
-            ErrorCode.UNAVAILABLE,
-            "The mail server does not take mails to " + mail.to() + " now: " + reason(e),
-            "It is tried again.",
-            e);
-      }
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "The mail server refuses " + mail.to() + ": " + reason(e),
+          "\"" + mail.to() + "\" is no mail address: " + MailFailures.reason(e),
           "Check the address.",
           e);
     } catch (MessagingException e) {
-      throw new WeirException(
-          ErrorCode.UNAVAILABLE,
-          "The mail server " + server.getHost() + " does not take the mail: " + reason(e),
-          "It is tried again.",
-          e);
+      throw MailFailures.of(server.getHost(), mail.to(), e);
+    }
+  }
+
+  private void logIn(SMTPTransport transport, String host, boolean oauth)
+      throws MessagingException {
+    Optional<String> user = secrets.find(SECRET, "username");
+    try {
+      if (oauth) {
+        transport.connect(
+            user.orElse(new InternetAddress(settings.mailFrom()).getAddress()), tokens.load());
+      } else {
+        transport.connect(
+            user.orElse(null), user.isEmpty() ? null : secrets.require(SECRET, "password"));
+      }
+    } catch (AuthenticationFailedException e) {
+      tokens.invalidate();
+      throw MailFailures.ofLogin(host, e, transport.getLastReturnCode(), oauth);
+    }
+  }
+
+  /** Checks the limit of the SIZE extension (RFC 1870), where 0 or no value means none. */
+  private static void requireFits(SMTPTransport transport, String host, MimeMessage message)
+      throws MessagingException {
+    String limit = transport.getExtensionParameter("SIZE");
+    if (limit == null || !SIZE_LIMIT.matcher(limit.strip()).matches()) {
+      return;
+    }
+    ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+    try {
+      message.writeTo(encoded);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    long bytesMax = Long.parseLong(limit.strip());
+    if (encoded.size() > bytesMax) {
+      throw MailFailures.tooLarge(host, encoded.size(), bytesMax);
     }
   }
 
@@ -170,26 +192,5 @@ final class Mails {
     message.setContent(parts);
     message.saveChanges();
     return message;
-  }
-
-  /** By the answer of the server: a status of 4xx means later, as greylisting does. */
-  private static boolean mayPass(SendFailedException failure) {
-    for (Exception e = failure; e instanceof MessagingException one; e = one.getNextException()) {
-      int status =
-          switch (one) {
-            case SMTPAddressFailedException address -> address.getReturnCode();
-            case SMTPSendFailedException whole -> whole.getReturnCode();
-            default -> 0;
-          };
-      if (status / 100 == 4) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static String reason(MessagingException e) {
-    Exception cause = e.getNextException() == null ? e : e.getNextException();
-    return String.valueOf(cause.getMessage()).strip();
   }
 }

@@ -29,16 +29,19 @@ import dev.weir.storage.ObjectStore;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
+import dev.weir.worker.run.RetryDecision;
 import dev.weir.worker.run.Worker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -130,8 +133,12 @@ public final class ReportRunner implements JobHandler {
           ReportRun.State.SENT,
           failedCharts == 0 ? "" : "sent, though charts have failed: " + failedCharts);
       return null;
+    } catch (RetryDecision decision) {
+      fail(attempt, decision.failure(), decision.isRetried());
+      throw decision;
     } catch (RuntimeException e) {
-      fail(attempt, e);
+      ErrorCode code = e instanceof WeirException known ? known.code() : ErrorCode.INTERNAL;
+      fail(attempt, e, Worker.isPassing(code) && job.attempt() < job.attemptsMax());
       throw e;
     }
   }
@@ -216,6 +223,7 @@ public final class ReportRunner implements JobHandler {
     Map<ReportRows, Document> files = new HashMap<>();
     WeirException passing = null;
     WeirException lasting = null;
+    List<WeirException> deferred = new ArrayList<>();
     for (Delivery delivery : all) {
       if (attempt.delivered.contains(delivery.key())) {
         continue;
@@ -232,26 +240,49 @@ public final class ReportRunner implements JobHandler {
         Document file =
             files.computeIfAbsent(
                 seen, one -> parts.writer().write(one, attempt.report.getSpec().format()));
-        sender.send(delivery, attempt.letter(), seen, file);
-        attempt.delivered.add(delivery.key());
-        attempt.run.checkpoint(attempt.delivered.checkpoint());
+        deliver(attempt, delivery, seen, file).ifPresent(deferred::add);
       } catch (WeirException e) {
         passing = passing == null && Worker.isPassing(e.code()) ? e : passing;
         lasting = lasting == null && !Worker.isPassing(e.code()) ? e : lasting;
       }
     }
+    if (!deferred.isEmpty()) {
+      WeirException summary = summarize(deferred.getFirst(), attempt, all.size());
+      throw DeliveryRetries.decide(summary, deferred, attempt.delivered.asOf(), clock.instant());
+    }
     WeirException failure = passing == null ? lasting : passing;
     if (failure != null) {
-      int missing = all.size() - attempt.delivered.size();
-      throw all.size() == 1
-          ? failure
-          : new WeirException(
-              failure.code(),
-              missing + " of " + all.size() + " did not get it. " + failure.getMessage(),
-              failure.hint(),
-              failure);
+      throw summarize(failure, attempt, all.size());
     }
     return rows.values().stream().mapToInt(seen -> (int) seen.failures()).max().orElse(0);
+  }
+
+  /** Returns the failure if it is temporary; throws any other. */
+  private Optional<WeirException> deliver(
+      Attempt attempt, Delivery delivery, ReportRows rows, Document file)
+      throws InterruptedException {
+    try {
+      sender.send(delivery, attempt.letter(), rows, file);
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.UNAVAILABLE) {
+        return Optional.of(e);
+      }
+      throw e;
+    }
+    attempt.delivered.add(delivery.key());
+    attempt.run.checkpoint(attempt.delivered.checkpoint());
+    return Optional.empty();
+  }
+
+  private static WeirException summarize(WeirException failure, Attempt attempt, int recipients) {
+    int missing = recipients - attempt.delivered.size();
+    return recipients == 1
+        ? failure
+        : new WeirException(
+            failure.code(),
+            missing + " of " + recipients + " did not get it. " + failure.getMessage(),
+            failure.hint(),
+            failure);
   }
 
   private void keep(Attempt attempt, ReportRun.State state, String message) {
@@ -271,9 +302,8 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  private void fail(Attempt attempt, RuntimeException failure) {
+  private void fail(Attempt attempt, RuntimeException failure, boolean retried) {
     boolean known = failure instanceof WeirException;
-    ErrorCode code = failure instanceof WeirException e ? e.code() : ErrorCode.INTERNAL;
     String message =
         known
             ? String.valueOf(failure.getMessage())
@@ -282,7 +312,7 @@ public final class ReportRunner implements JobHandler {
     Job job = attempt.run.job();
     String given = attempt.report.getSpec().failuresTo();
     String address = given == null && job.principal().contains("@") ? job.principal() : given;
-    if (address == null || (Worker.isPassing(code) && job.attempt() < job.attemptsMax())) {
+    if (address == null || retried) {
       return;
     }
     try {

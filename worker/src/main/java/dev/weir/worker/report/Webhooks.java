@@ -23,7 +23,6 @@ import okhttp3.Response;
 final class Webhooks {
   private static final MediaType JSON = MediaType.get("application/json; charset=utf-8");
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int TOO_MANY = 429;
 
   private final OutgoingAddresses addresses;
   private final OkHttpClient client;
@@ -77,7 +76,7 @@ final class Webhooks {
       }
       try (Response answer = client.newCall(request).execute()) {
         if (!answer.isSuccessful()) {
-          throw refused(host, answer.code());
+          throw refused(host, answer);
         }
       }
     } catch (OutgoingAddresses.RefusedAddress e) {
@@ -95,11 +94,12 @@ final class Webhooks {
     }
   }
 
-  private static WeirException refused(String host, int status) {
-    boolean passing = status >= 500 || status == TOO_MANY;
+  private static WeirException refused(String host, Response response) {
+    boolean passing = HttpRetries.isTemporary(response);
     return new WeirException(
         passing ? ErrorCode.UNAVAILABLE : ErrorCode.BAD_REQUEST,
-        "The webhook at " + host + " answered with status " + status + ".",
-        passing ? "It is tried again." : "Check its address and its type.");
+        "The webhook at " + host + " answered with status " + response.code() + ".",
+        passing ? "It is tried again." : "Check its address and its type.",
+        passing ? HttpRetries.findRetryAfter(response) : null);
   }
 }

@@ -41,6 +41,7 @@ public final class JobMetrics {
         switch (end) {
           case JobEnd.Succeeded done -> "succeeded";
           case JobEnd.Failed failed -> "failed";
+          case JobEnd.Deferred deferred -> "failed";
           case JobEnd.Cancelled cancelled -> "cancelled";
           case JobEnd.Released released -> "released";
         };

@@ -191,6 +191,8 @@ public final class Worker implements AutoCloseable {
       return new JobEnd.Succeeded(handlers.get(attempt.job().kind()).run(attempt));
     } catch (InterruptedException e) {
       return interrupted(attempt);
+    } catch (RetryDecision decision) {
+      return attempt.isCancelled() ? new JobEnd.Cancelled() : decision.toEnd();
     } catch (WeirException e) {
       boolean asked = attempt.isStopped() || attempt.standing() != Claim.Standing.HELD;
       return asked && e.code() != ErrorCode.COMMIT_STATE_UNKNOWN
@@ -236,6 +238,7 @@ public final class Worker implements AutoCloseable {
     return switch (end) {
       case JobEnd.Succeeded done -> "succeeded";
       case JobEnd.Failed failed -> "failed: " + failed.error().code();
+      case JobEnd.Deferred deferred -> "deferred: " + deferred.error().code();
       case JobEnd.Cancelled cancelled -> "cancelled";
       case JobEnd.Released released -> "given back";
     };

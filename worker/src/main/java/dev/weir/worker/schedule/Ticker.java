@@ -3,9 +3,11 @@ package dev.weir.worker.schedule;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ScheduleRepository;
 import dev.weir.database.ScheduleState;
+import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import java.time.Instant;
@@ -96,7 +98,13 @@ final class Ticker {
 
   private boolean isBusy(ScheduleState state) {
     @Nullable String last = state.lastJob();
-    return last != null && queue.find(last).map(job -> !job.state().isFinal()).orElse(false);
+    return last != null && queue.find(last).map(Ticker::blocksNextRun).orElse(false);
+  }
+
+  /** A report may retry one recipient for an hour; the others must get their reports meanwhile. */
+  private static boolean blocksNextRun(Job job) {
+    boolean retriesDelivery = job.kind().equals(ContentKind.REPORT.label()) && job.error() != null;
+    return !job.state().isFinal() && !retriesDelivery;
   }
 
   private String submit(Plan plan, String reason) {

@@ -4,20 +4,25 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A mail server on this machine that refuses some addresses, as real ones do. */
 final class TestingMailServer implements AutoCloseable {
   private final ServerSocket socket;
   private final List<String> taken = new CopyOnWriteArrayList<>();
+  private final List<String> logins = new CopyOnWriteArrayList<>();
+  private final Map<String, String> replies = new ConcurrentHashMap<>();
+  private volatile String extension = "HELP";
 
   TestingMailServer() throws IOException {
     socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -33,14 +38,27 @@ final class TestingMailServer implements AutoCloseable {
     return taken;
   }
 
+  /** The mechanism and the decoded initial response of each AUTH command. */
+  List<String> logins() {
+    return logins;
+  }
+
+  /** Sets the extension that the reply to EHLO announces. */
+  void offer(String replacement) {
+    extension = replacement;
+  }
+
+  /** Sets the reply to a command; "." is the end of the message. */
+  void reply(String command, String reply) {
+    replies.put(command, reply);
+  }
+
   private void serve() {
     while (!socket.isClosed()) {
       try (Socket client = socket.accept()) {
         talk(client);
       } catch (IOException e) {
-        if (!socket.isClosed()) {
-          throw new UncheckedIOException(e);
-        }
+        // The client has not waited for the reply to QUIT, or the server is closed.
       }
     }
   }
@@ -53,7 +71,19 @@ final class TestingMailServer implements AutoCloseable {
     say(out, "220 ready");
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String command = line.toUpperCase(Locale.ROOT);
-      if (command.startsWith("RCPT") && line.contains("gone@")) {
+      String verb = command.split(" ", 2)[0];
+      if (verb.equals("EHLO")) {
+        say(out, "250-hello\r\n250 " + extension);
+      } else if (verb.equals("AUTH")) {
+        String[] words = line.split(" ", 3);
+        logins.add(
+            words[1]
+                + " "
+                + new String(Base64.getDecoder().decode(words[2]), StandardCharsets.UTF_8));
+        say(out, replies.getOrDefault(verb, "235 ok"));
+      } else if (replies.containsKey(verb)) {
+        say(out, replies.get(verb));
+      } else if (command.startsWith("RCPT") && line.contains("gone@")) {
         say(out, "550 no such user");
       } else if (command.startsWith("RCPT") && line.contains("busy@")) {
         say(out, "450 try again later");
@@ -62,7 +92,7 @@ final class TestingMailServer implements AutoCloseable {
         while (!".".equals(in.readLine())) {
           // A letter that nobody reads.
         }
-        say(out, "250 taken");
+        say(out, replies.getOrDefault(".", "250 taken"));
       } else {
         if (command.startsWith("RCPT")) {
           taken.add(line);

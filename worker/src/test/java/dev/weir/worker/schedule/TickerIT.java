@@ -3,6 +3,9 @@ package dev.weir.worker.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
@@ -116,6 +119,32 @@ class TickerIT {
     assertThat(job.subject()).isEqualTo("Notebook default/a");
     assertThat(job.principal()).isEqualTo("ada");
     assertThat(job.arguments()).isEqualTo("{\"slug\":\"a\"}");
+  }
+
+  @Test
+  void shouldQueueTheNextReportWhileADeliveryIsRetried() throws InterruptedException {
+    // Given
+    ContentKey key = new ContentKey("default", ContentKind.REPORT, "r");
+    String resource = "{\"kind\": \"Report\", \"spec\": {" + cron("* * * * *") + "}}";
+    new ContentRepository(database)
+        .insert(
+            new StoredContent(
+                new ContentSummary(key, "R", null, 1, List.of(), 1, "ada", 1, 1), resource),
+            "ada");
+    Ticker ticker = ticker();
+    ticker.tick(NINE, true);
+    ticker.tick(minute(1), true);
+    Claim claim = queue.claim(Set.of("report"), "w", Duration.ofSeconds(30)).orElseThrow();
+    ticker.tick(minute(2), true);
+    assertThat(jobs()).hasSize(1);
+
+    // When
+    WeirException greylisted = new WeirException(ErrorCode.UNAVAILABLE, "Greylisted.");
+    queue.end(claim, new JobEnd.Deferred(ErrorBody.of(greylisted, null).error(), 900_000));
+    ticker.tick(minute(3), true);
+
+    // Then
+    assertThat(jobs()).hasSize(2);
   }
 
   @Test

@@ -1,0 +1,152 @@
+package dev.weir.worker.report;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.MessagingException;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+
+/** Classifies SMTP failures by their reply codes (RFC 5321, 3463 and 4954). Pure. */
+final class MailFailures {
+  private static final String SMALLER =
+      "Show fewer rows or charts, send the report to a bucket, or raise the server's limit"
+          + " (message_size_limit in Postfix).";
+  private static final String RETRIED = "It is retried.";
+  private static final int AUTHENTICATION_REQUIRED = 530;
+  private static final int STORAGE_EXCEEDED = 552;
+  private static final Pattern TOO_BIG = Pattern.compile("5\\d\\d[ -]5\\.(3\\.4|2\\.3)\\b");
+  private static final Pattern MAILBOX_FULL = Pattern.compile("5\\d\\d[ -]5\\.2\\.2\\b");
+
+  private MailFailures() {}
+
+  /** The server has announced a limit that the message exceeds. */
+  static WeirException tooLarge(String host, long bytes, long bytesMax) {
+    return new WeirException(
+        ErrorCode.RESULT_TOO_LARGE,
+        String.format(
+            Locale.ROOT,
+            "The mail is too large: it has %,d bytes, and the mail server %s accepts %,d.",
+            bytes,
+            host,
+            bytesMax),
+        SMALLER);
+  }
+
+  /**
+   * A failed login.
+   *
+   * @param code of the server's last reply; negative if it closed the connection
+   * @param oauth whether an access token was sent instead of a password
+   */
+  static WeirException ofLogin(
+      String host, AuthenticationFailedException failure, int code, boolean oauth) {
+    if (code / 100 == 4 || code < 0 || isNetworkFailure(failure)) {
+      String reason =
+          code / 100 == 4
+              ? String.valueOf(failure.getMessage()).strip()
+              : "the connection was lost";
+      return new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "The mail server " + host + " cannot authenticate now: " + reason,
+          RETRIED,
+          failure);
+    }
+    if (code / 100 == 2) {
+      // The last reply is that to EHLO: no AUTH command was sent.
+      return new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "The mail server " + host + " does not offer " + (oauth ? "XOAUTH2." : "password login."),
+          oauth
+              ? "Replace tokenUrl in the secret \"mail\" with a password."
+              : "Set tokenUrl, clientId and clientSecret in the secret \"mail\" to use OAuth2.",
+          failure);
+    }
+    return new WeirException(
+        ErrorCode.INVALID_CONFIGURATION,
+        "The mail server "
+            + host
+            + " refuses the name or the "
+            + (oauth ? "access token" : "password")
+            + " (reply "
+            + code
+            + ").",
+        oauth
+            ? "Check username and scope in the secret \"mail\", and that the client may send as"
+                + " this user."
+            : "Check the secret \"mail\". If the server has disabled password login, use OAuth2.",
+        failure);
+  }
+
+  /** Any other failure. Without a reply code it is a connection problem, and so temporary. */
+  static WeirException of(String host, String to, MessagingException failure) {
+    for (Exception e = failure; e instanceof MessagingException one; e = one.getNextException()) {
+      if (one instanceof SMTPAddressFailedException address) {
+        return ofReply(host, to, address.getReturnCode(), address, true);
+      }
+      if (one instanceof SMTPSendFailedException message) {
+        return ofReply(host, to, message.getReturnCode(), message, false);
+      }
+    }
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        "The mail server " + host + " does not take the mail: " + reason(failure),
+        RETRIED,
+        failure);
+  }
+
+  private static WeirException ofReply(
+      String host, String to, int code, MessagingException failure, boolean ofRecipient) {
+    String reply = String.valueOf(failure.getMessage()).strip();
+    if (code / 100 != 5) {
+      return new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "The mail server does not take mails to " + to + " now: " + reply,
+          RETRIED,
+          failure);
+    }
+    if (MAILBOX_FULL.matcher(reply).lookingAt()) {
+      return new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The mailbox of " + to + " is full: " + reply,
+          "Ask the recipient to free space.",
+          failure);
+    }
+    if (code == STORAGE_EXCEEDED || TOO_BIG.matcher(reply).lookingAt()) {
+      return new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          "The mail is too large for the mail server " + host + ": " + reply,
+          SMALLER,
+          failure);
+    }
+    if (code == AUTHENTICATION_REQUIRED) {
+      return new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "The mail server " + host + " requires a login or TLS: " + reply,
+          "Add credentials to the secret \"mail\", and leave TLS on.",
+          failure);
+    }
+    return new WeirException(
+        ErrorCode.BAD_REQUEST,
+        "The mail server refuses " + (ofRecipient ? "" : "the mail to ") + to + ": " + reply,
+        ofRecipient ? "Check the address." : "Check the sender address and the server's policy.",
+        failure);
+  }
+
+  private static boolean isNetworkFailure(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof IOException) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  static String reason(MessagingException failure) {
+    Exception cause = failure.getNextException() == null ? failure : failure.getNextException();
+    return String.valueOf(cause.getMessage()).strip();
+  }
+}

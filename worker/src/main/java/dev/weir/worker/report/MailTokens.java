@@ -1,0 +1,172 @@
+package dev.weir.worker.report;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.weir.contracts.config.SecretFolder;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import okhttp3.FormBody;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * OAuth2 access tokens for SMTP, by the client credentials or the refresh token grant (RFC 6749,
+ * 4.4 and 6). The secret is read for each mail, so a changed one takes effect at once. Thread-safe.
+ */
+final class MailTokens {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** A token must stay valid until the login that uses it. */
+  private static final Duration EXPIRY_MARGIN = Duration.ofMinutes(2);
+
+  private static final long LIFETIME_SECONDS_MAX = Duration.ofDays(1).toSeconds();
+  private static final long RESPONSE_BYTES_MAX = 1 << 20;
+  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
+  private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,40}");
+  private static final String REFRESH_TOKEN = "refresh_token";
+
+  private final SecretFolder secrets;
+  private final InstantSource clock;
+  private final OkHttpClient client =
+      new OkHttpClient.Builder().followRedirects(false).callTimeout(TIMEOUT).build();
+
+  /** The request that the secret describes; the fields below belong to it. */
+  private @Nullable Grant grant;
+
+  private @Nullable String rotatedRefreshToken;
+  private String accessToken = "";
+  private Instant validUntil = Instant.MIN;
+
+  private record Grant(HttpUrl url, Map<String, String> form) {}
+
+  MailTokens(SecretFolder secrets, InstantSource clock) {
+    this.secrets = secrets;
+    this.clock = clock;
+  }
+
+  /** Whether the secret asks for OAuth2 instead of a password. */
+  boolean isConfigured() {
+    return find("tokenUrl").isPresent();
+  }
+
+  /**
+   * A valid token, from the cache if possible.
+   *
+   * @throws WeirException UNAVAILABLE or INVALID_CONFIGURATION
+   */
+  synchronized String load() {
+    Grant current = readGrant();
+    if (!current.equals(grant)) {
+      grant = current;
+      rotatedRefreshToken = null;
+      invalidate();
+    }
+    if (!clock.instant().isBefore(validUntil)) {
+      Instant requested = clock.instant();
+      JsonNode response = request(current);
+      accessToken = response.path("access_token").asText();
+      long lifetime = Math.clamp(response.path("expires_in").asLong(), 0, LIFETIME_SECONDS_MAX);
+      validUntil = requested.plusSeconds(lifetime).minus(EXPIRY_MARGIN);
+      if (current.form().containsKey(REFRESH_TOKEN) && response.hasNonNull(REFRESH_TOKEN)) {
+        rotatedRefreshToken = response.get(REFRESH_TOKEN).asText();
+      }
+    }
+    return accessToken;
+  }
+
+  /** Drops the cached token, which the mail server has refused. */
+  synchronized void invalidate() {
+    validUntil = Instant.MIN;
+  }
+
+  private Grant readGrant() {
+    HttpUrl url = HttpUrl.parse(secrets.require(Mails.SECRET, "tokenUrl"));
+    if (url == null || !(url.isHttps() || LOOPBACK.contains(url.host()))) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "The key tokenUrl of the secret \"mail\" is not an https:// URL.",
+          "Set it to the token endpoint of the identity provider.");
+    }
+    Map<String, String> form = new LinkedHashMap<>();
+    form.put("client_id", secrets.require(Mails.SECRET, "clientId"));
+    Optional<String> refreshToken = find("refreshToken");
+    if (refreshToken.isPresent()) {
+      form.put("grant_type", REFRESH_TOKEN);
+      form.put(REFRESH_TOKEN, refreshToken.get());
+      find("clientSecret").ifPresent(secret -> form.put("client_secret", secret));
+    } else {
+      form.put("grant_type", "client_credentials");
+      form.put("client_secret", secrets.require(Mails.SECRET, "clientSecret"));
+    }
+    find("scope").ifPresent(scope -> form.put("scope", scope));
+    return new Grant(url, form);
+  }
+
+  private Optional<String> find(String key) {
+    return secrets.find(Mails.SECRET, key).filter(value -> !value.isEmpty());
+  }
+
+  private JsonNode request(Grant current) {
+    Map<String, String> fields = new LinkedHashMap<>(current.form());
+    if (rotatedRefreshToken != null) {
+      fields.put(REFRESH_TOKEN, rotatedRefreshToken);
+    }
+    FormBody.Builder form = new FormBody.Builder();
+    fields.forEach(form::add);
+    String endpoint = "The token endpoint at " + current.url().host();
+    Request request = new Request.Builder().url(current.url()).post(form.build()).build();
+    try (Response response = client.newCall(request).execute()) {
+      JsonNode body = parse(response.peekBody(RESPONSE_BYTES_MAX).string());
+      if (response.isSuccessful() && body.path("access_token").isTextual()) {
+        return body;
+      }
+      // Only the error code is shown: the rest of the response could repeat a credential.
+      String error = body.path("error").asText();
+      String message =
+          endpoint
+              + " issued no access token: status "
+              + response.code()
+              + (ERROR_CODE.matcher(error).matches() ? ", " + error + "." : ".");
+      throw HttpRetries.isTemporary(response)
+          ? new WeirException(
+              ErrorCode.UNAVAILABLE,
+              message,
+              "It is retried.",
+              HttpRetries.findRetryAfter(response))
+          : new WeirException(
+              ErrorCode.INVALID_CONFIGURATION,
+              message,
+              "Check tokenUrl, clientId, clientSecret, scope and refreshToken in the secret"
+                  + " \"mail\"; one of them may have expired.");
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          endpoint + " does not respond: " + e.getClass().getSimpleName() + ".",
+          "It is retried.",
+          e);
+    }
+  }
+
+  private static JsonNode parse(String body) {
+    try {
+      return JSON.readTree(body);
+    } catch (JsonProcessingException e) {
+      return MissingNode.getInstance();
+    }
+  }
+}

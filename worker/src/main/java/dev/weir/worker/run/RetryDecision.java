@@ -1,0 +1,48 @@
+package dev.weir.worker.run;
+
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.queue.JobEnd;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A failure of a job whose handler overrides the queue's retry policy. */
+public final class RetryDecision extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final WeirException failure;
+  private final @Nullable Duration delay;
+
+  private RetryDecision(WeirException failure, @Nullable Duration delay) {
+    super(failure.getMessage(), failure);
+    this.failure = failure;
+    this.delay = delay;
+  }
+
+  /** Runs the job again later without using an attempt. The handler must stop asking in the end. */
+  public static RetryDecision after(Duration delay, WeirException failure) {
+    return new RetryDecision(failure, delay);
+  }
+
+  /** Fails the job, even if the error is temporary and attempts are left. */
+  public static RetryDecision never(WeirException failure) {
+    return new RetryDecision(failure, null);
+  }
+
+  /** The error that the job shows. */
+  public WeirException failure() {
+    return failure;
+  }
+
+  /** Whether the job runs again. */
+  public boolean isRetried() {
+    return delay != null;
+  }
+
+  JobEnd toEnd() {
+    ErrorBody.Detail error = ErrorBody.of(failure, null).error();
+    return delay == null
+        ? new JobEnd.Failed(error, false)
+        : new JobEnd.Deferred(error, delay.toMillis());
+  }
+}
