@@ -151,6 +151,7 @@ export const addSavedQuery = (body: SavedQueryRequest) => call('POST /saved-quer
 export const putSavedQuery = (id: string, body: SavedQueryRequest) =>
   call('PUT /saved-queries/{id}', { path: { id }, body });
 export const deleteSavedQuery = (id: string) => call('DELETE /saved-queries/{id}', { path: { id } });
+export const listClusters = () => call('GET /clusters', {});
 export const listConsoleTabs = () => call('GET /console/tabs', {});
 export const putConsoleTab = (id: string, body: ConsoleTabRequest) =>
   call('PUT /console/tabs/{id}', { path: { id }, body });

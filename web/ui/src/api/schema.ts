@@ -85,6 +85,11 @@ export interface ChartDataRequest {
   rowsMax?: number | null;
 }
 
+export interface ClusterSummary {
+  name: string;
+  isDefault: boolean;
+}
+
 export interface ColumnDescription {
   doc?: string | null;
   tags?: string[] | null;
@@ -1217,6 +1222,12 @@ export interface Operations {
     query: { limit?: number };
     body: undefined;
     answer: SnapshotEntry[];
+  };
+  'GET /clusters': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    answer: ClusterSummary[];
   };
   'GET /console/tabs': {
     path: undefined;

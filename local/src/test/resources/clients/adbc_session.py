@@ -118,6 +118,27 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     fails(lambda: one(cursor, "SELECT * FROM read_csv('/etc/passwd')"))
 
 
+def on_cluster(database, connection=None, sql="SELECT 1"):
+    options = {DatabaseOptions.AUTHORIZATION_HEADER.value: "Bearer " + os.environ["WEIR_TOKEN"], **database}
+    with dbapi.connect(os.environ["WEIR_FLIGHT"], options, conn_kwargs=connection) as opened, opened.cursor() as cursor:
+        cursor.execute(sql)
+        if sql.startswith("USE") or connection:
+            return opened.adbc_connection.get_option(CLUSTER_OPTION)
+        return cursor.fetchone()[0]
+
+
+# a cluster is selected by a header, a session option or a statement
+CLUSTER_HEADER = "adbc.flight.sql.rpc.call_header.cluster"
+CLUSTER_OPTION = "adbc.flight.sql.session.option.cluster"
+COOKIES = {"adbc.flight.sql.rpc.with_cookie_middleware": "true"}
+assert on_cluster({CLUSTER_HEADER: "default"}) == 1
+assert on_cluster(COOKIES, {CLUSTER_OPTION: "default"}) == "default"
+assert on_cluster(COOKIES, sql="USE CLUSTER default") == "default"
+fails(lambda: on_cluster({CLUSTER_HEADER: "nope"}), "there is no cluster nope", "The clusters are: default")
+fails(lambda: on_cluster(COOKIES, {CLUSTER_OPTION: "nope"}), "there is no cluster nope")
+fails(lambda: on_cluster({}, sql="USE CLUSTER default"), "with_cookie_middleware")
+
+
 def strange():
     with connect("weir_wrong") as connection, connection.cursor() as cursor:
         one(cursor, "SELECT 1")

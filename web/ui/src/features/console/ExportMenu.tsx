@@ -3,6 +3,7 @@ import { exportedFile, exportQuery } from '../../api/index.ts';
 import type { ExportFormat } from '../../api/types.ts';
 import { Download } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
+import { selectedCluster } from './cluster.ts';
 import { delimited, download, everyRow } from './export.ts';
 import type { RunResult } from './runs.ts';
 
@@ -20,7 +21,8 @@ async function save(result: RunResult, format: ExportFormat) {
     download(`${result.status.id}.csv`, delimited(result.columns, await everyRow(result), ','));
     return;
   }
-  const job = await exportQuery({ sql: result.statement, format });
+  const cluster = selectedCluster();
+  const job = await exportQuery({ sql: result.statement, format, ...(cluster && { cluster }) });
   Object.assign(document.createElement('a'), { href: exportedFile(job.id), download: '' }).click();
 }
 

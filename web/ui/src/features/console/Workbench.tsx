@@ -5,6 +5,7 @@ import type { ErrorDetail, SavedQuery } from '../../api/types.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleAlert, CircleCheck, Play } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { ClusterSelect } from './ClusterSelect.tsx';
 import type { EditorHandle } from './Editor.tsx';
 import { Results } from './Results.tsx';
 import { cancelRun, isRunning, startRun, useRun } from './runs.ts';
@@ -116,6 +117,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
             ))}
           </select>
         </label>
+        <ClusterSelect />
         {statements.length > 1 && <span className="validity mut">{statements.length} statements</span>}
         <Validity description={description} />
       </div>

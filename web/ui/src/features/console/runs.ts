@@ -9,6 +9,7 @@ import {
   submitQuery,
 } from '../../api/index.ts';
 import type { QueryStatus, ResultColumn } from '../../api/types.ts';
+import { selectCluster, selectedCluster } from './cluster.ts';
 import { statementsOf } from './statements.ts';
 
 /** Up to so many rows are held here and can be sorted; more are paged from the server. */
@@ -82,11 +83,19 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
   const statements = statementsOf(sql);
   const began = Symbol('run');
   latest.set(tab, began);
+  // A change of the selection in another tab must not move the rest of this script.
+  let cluster = selectedCluster();
   for (const [i, statement] of statements.entries()) {
     const part = statements.length > 1 ? { at: i + 1, of: statements.length } : undefined;
-    const submit = () => submitQuery({ sql: statement, rowsMax, ...(job && { async: true }) });
+    const submit = () =>
+      submitQuery({ sql: statement, rowsMax, ...(cluster && { cluster }), ...(job && { async: true }) });
     await runOne(tab, { sql, startedAt: Date.now(), ...(part && { part }) }, statement, submit);
     if (latest.get(tab) !== began || runs.get(tab)?.error !== undefined) return;
+    const result = runs.get(tab)?.result;
+    if (result?.status.statementKind === 'USE CLUSTER') {
+      cluster = String(result.rows[0]?.[0]);
+      selectCluster(cluster);
+    }
   }
 }
 

@@ -26,6 +26,7 @@ import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.MetaCalls;
 import dev.weir.web.catalog.People;
 import dev.weir.web.catalog.TableService;
+import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.content.ContentCache;
 import dev.weir.web.content.ContentHealth;
@@ -74,6 +75,7 @@ public final class WebNode implements AutoCloseable {
   private final SearchService search;
   private final ConsoleService console;
   private final GuestService guests;
+  private final ClusterService clusters;
   private final RoleService roles;
   private final TokenService tokens;
 
@@ -163,14 +165,11 @@ public final class WebNode implements AutoCloseable {
             clock);
     this.roles = new RoleService(meta, audit);
     this.tokens = new TokenService(meta, audit);
+    WarehouseSettingsCache settings = new WarehouseSettingsCache(ports.meta());
+    this.clusters = new ClusterService(settings);
     this.sessions =
         new SessionService(
-            new SessionRepository(database),
-            ports.authenticator(),
-            audit,
-            config,
-            new WarehouseSettingsCache(ports.meta()),
-            clock);
+            new SessionRepository(database), ports.authenticator(), audit, config, settings, clock);
   }
 
   private static @Nullable SearchServer server(@Nullable SearchConfig search, InstantSource clock) {
@@ -258,6 +257,10 @@ public final class WebNode implements AutoCloseable {
 
   public GuestService guests() {
     return guests;
+  }
+
+  public ClusterService clusters() {
+    return clusters;
   }
 
   public RoleService roles() {

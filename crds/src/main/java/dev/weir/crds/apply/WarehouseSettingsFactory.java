@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,8 @@ public final class WarehouseSettingsFactory {
         .filter(metadata -> metadata.getDeletionTimestamp() == null)
         .min(
             Comparator.comparing(
-                    (ObjectMeta metadata) -> String.valueOf(metadata.getCreationTimestamp()))
+                    (ObjectMeta metadata) ->
+                        Objects.requireNonNullElse(metadata.getCreationTimestamp(), ""))
                 .thenComparing(ObjectMeta::getName))
         .map(ObjectMeta::getName)
         .orElse(FALLBACK_CLUSTER);

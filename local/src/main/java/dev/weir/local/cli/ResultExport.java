@@ -25,7 +25,8 @@ final class ResultExport {
     this.file = file;
   }
 
-  void run(String sql, @Nullable String namespace) throws IOException, InterruptedException {
+  void run(String sql, @Nullable String namespace, @Nullable String cluster)
+      throws IOException, InterruptedException {
     String name = String.valueOf(file.getFileName());
     ExportFormat format = format(name);
     ObjectNode body = ApiClient.JSON.createObjectNode();
@@ -33,6 +34,7 @@ final class ResultExport {
     body.put("format", format.name());
     body.put("name", name.substring(0, name.length() - format.ending().length() - 1));
     body.put("namespace", namespace);
+    body.put("cluster", cluster);
     JsonNode job = await(client.post("/api/v1/exports", body));
     if (!job.path("state").asText().equals("SUCCEEDED")) {
       throw job.path("error").isObject()

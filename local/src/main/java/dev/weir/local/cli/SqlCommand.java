@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.command.CommandParser;
 import dev.weir.engine.command.SqlScript;
 import dev.weir.engine.command.SqlScript.Statement;
 import dev.weir.engine.command.StatementText;
+import dev.weir.engine.command.UseClusterCommand;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +82,13 @@ final class SqlCommand implements Callable<Integer> {
   @Nullable String namespace;
 
   @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description =
+          "The ComputeCluster that runs the statements (default: the Warehouse's default). USE CLUSTER NAME changes it for the statements that follow.")
+  @Nullable String cluster;
+
+  @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       description = "Stop each statement after so many seconds.")
@@ -116,7 +125,7 @@ final class SqlCommand implements Callable<Integer> {
           throw new ParameterException(
               spec.commandLine(), "--export takes one query, and waits for its file.");
         }
-        new ResultExport(client, export).run(statements.getFirst().sql(), namespace);
+        new ResultExport(client, export).run(statements.getFirst().sql(), namespace, cluster);
       } else if (async) {
         submitAll(client, script, statements);
       } else {
@@ -131,15 +140,16 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   private void run(ApiClient client, String script, List<Statement> statements) throws IOException {
+    boolean printed = false;
     for (int i = 0; i < statements.size(); i++) {
       Statement each = statements.get(i);
       try {
-        JsonNode status = QueryWait.await(client, submit(client, each.sql()));
-        JsonNode error = status.path("error");
-        if (!error.isMissingNode() && !error.isNull()) {
-          throw ApiClient.failure(error);
+        JsonNode status = execute(client, each.sql());
+        if (UseClusterCommand.KIND.equals(status.path("statementKind").asText())) {
+          continue;
         }
-        System.out.print(i == 0 ? "" : format.separator());
+        System.out.print(printed ? format.separator() : "");
+        printed = true;
         format.print(client, status.path("id").asText(), System.out);
       } catch (WeirException failure) {
         throw inScript(failure, script, statements, i);
@@ -147,10 +157,36 @@ final class SqlCommand implements Callable<Integer> {
     }
   }
 
+  /** Runs a statement to completion and returns its status. Applies USE CLUSTER. */
+  private JsonNode execute(ApiClient client, String sql) {
+    JsonNode status = QueryWait.await(client, submit(client, sql, false));
+    JsonNode error = status.path("error");
+    if (!error.isMissingNode() && !error.isNull()) {
+      throw ApiClient.failure(error);
+    }
+    if (UseClusterCommand.KIND.equals(status.path("statementKind").asText())) {
+      cluster =
+          client
+              .get("/api/v1/queries/" + status.path("id").asText() + "/rows")
+              .at("/rows/0/0")
+              .asText();
+    }
+    return status;
+  }
+
+  private static boolean isUseCluster(String sql) {
+    return CommandParser.parse(sql).orElse(null) instanceof UseClusterCommand;
+  }
+
   private void submitAll(ApiClient client, String script, List<Statement> statements) {
     for (int i = 0; i < statements.size(); i++) {
       try {
-        System.out.println(submit(client, statements.get(i).sql()));
+        String sql = statements.get(i).sql();
+        if (isUseCluster(sql)) {
+          execute(client, sql);
+        } else {
+          System.out.println(submit(client, sql, true));
+        }
       } catch (WeirException failure) {
         throw inScript(failure, script, statements, i);
       }
@@ -236,16 +272,20 @@ final class SqlCommand implements Callable<Integer> {
     return file.toString().equals(STANDARD_INPUT);
   }
 
-  private String submit(ApiClient client, String sql) {
+  private String submit(ApiClient client, String sql, boolean background) {
     ObjectNode body = ApiClient.JSON.createObjectNode();
     body.put("sql", sql);
+    body.put("origin", "CLI");
+    if (cluster != null) {
+      body.put("cluster", cluster);
+    }
     if (namespace != null) {
       body.put("namespace", namespace);
     }
     if (timeoutSeconds > 0) {
       body.put("timeoutMillis", Math.multiplyExact(timeoutSeconds, 1_000));
     }
-    if (async) {
+    if (background) {
       body.put("async", true);
     }
     return client.post("/api/v1/queries", body).path("id").asText();

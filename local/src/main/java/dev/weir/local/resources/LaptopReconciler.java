@@ -14,7 +14,6 @@ import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.table.Table;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -51,9 +50,8 @@ public final class LaptopReconciler implements ResourceReconciler {
   @Override
   public Result reconcile(StoredResource resource, Consumer<JsonNode> interim) {
     WeirResource<?, ?> typed = typed(resource);
-    Optional<JsonNode> own = process.status(typed, Instant.now()).map(JSON::valueToTree);
-    if (own.isPresent()) {
-      return new Result(own.get(), false);
+    if (ProcessResources.covers(typed)) {
+      return new Result(JSON.valueToTree(process.apply(typed, Instant.now())), false);
     }
     Applied applied = appliers.apply(typed, Instant.now());
     if (typed instanceof Table table && applied.hasReason(Reason.LOADING)) {
@@ -71,12 +69,14 @@ public final class LaptopReconciler implements ResourceReconciler {
   @Override
   public String delete(StoredResource resource) {
     WeirResource<?, ?> typed = typed(resource);
-    return process.status(typed, Instant.now()).isPresent()
-        ? resource.key() + " deleted; this process goes on"
-        : appliers.delete(typed);
+    if (!ProcessResources.covers(typed)) {
+      return appliers.delete(typed);
+    }
+    process.delete(typed);
+    return resource.key() + " deleted; this process goes on";
   }
 
-  private static WeirResource<?, ?> typed(StoredResource resource) {
+  static WeirResource<?, ?> typed(StoredResource resource) {
     Kind kind = Kind.find(resource.key().kind()).orElseThrow();
     try {
       return JSON.treeToValue(resource.document(), kind.type());

@@ -1,5 +1,6 @@
 package dev.weir.local.resources;
 
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.cluster.ComputeCluster;
@@ -13,38 +14,60 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The kinds that are this process itself: a Warehouse and its ComputeClusters need no pods here.
  * Their settings for pods mean nothing on a laptop, and their status says what they are instead.
  */
 public final class ProcessResources {
+  private static final String WAREHOUSE_FIELDS =
+      "; of the specification, only defaultComputeClusterRef, gateway.resultCacheBytesMax and auth.sessionLifetime apply in standalone mode";
+
+  private final StandaloneSettings settings;
   private final String version;
   private final String url;
   private final String flightSqlUrl;
 
   /**
+   * @param store holds the resources
+   * @param meta receives their settings
    * @param version of this process
    * @param url of its HTTP door
    * @param flightSqlUrl of its Flight SQL door
    */
-  public ProcessResources(String version, String url, String flightSqlUrl) {
+  public ProcessResources(
+      ResourceStore store,
+      MetaServiceBlockingStub meta,
+      String version,
+      String url,
+      String flightSqlUrl) {
+    this.settings = new StandaloneSettings(store, meta);
     this.version = version;
     this.url = url;
     this.flightSqlUrl = flightSqlUrl;
   }
 
-  /** The status of a Warehouse or ComputeCluster; empty for every other kind. */
-  Optional<WeirStatus> status(WeirResource<?, ?> resource, Instant now) {
-    return switch (resource) {
-      case Warehouse warehouse -> Optional.of(warehouse(warehouse, now));
-      case ComputeCluster cluster -> Optional.of(cluster(cluster, now));
-      default -> Optional.empty();
-    };
+  /** Whether the resource is a Warehouse or a ComputeCluster. */
+  static boolean covers(WeirResource<?, ?> resource) {
+    return resource instanceof Warehouse || resource instanceof ComputeCluster;
   }
 
-  private WarehouseStatus warehouse(Warehouse warehouse, Instant now) {
+  /**
+   * Puts the settings of a {@linkplain #covers covered} resource in force and returns its status.
+   */
+  WeirStatus apply(WeirResource<?, ?> resource, Instant now) {
+    boolean counts = settings.publish().contains(resource.getMetadata().getUid());
+    return resource instanceof Warehouse warehouse
+        ? warehouse(warehouse, counts, now)
+        : cluster((ComputeCluster) resource, counts, now);
+  }
+
+  /** Withdraws the settings of a {@linkplain #covers covered} resource. */
+  void delete(WeirResource<?, ?> resource) {
+    settings.remove(resource);
+  }
+
+  private WarehouseStatus warehouse(Warehouse warehouse, boolean counts, Instant now) {
     Conditions conditions = conditions(warehouse, now);
     if (warehouse.getSpec().profile() == Profile.PRODUCTION) {
       conditions.fails(
@@ -53,7 +76,14 @@ public final class ProcessResources {
           "profile Production needs a cluster: this process keeps its metadata DB on the laptop's disk;"
               + " apply it with kubectl, or use profile: Development here");
     } else {
-      conditions.holds(ConditionType.READY, Reason.AS_SPECIFIED, "this process, at " + url);
+      conditions.holds(
+          ConditionType.READY,
+          Reason.AS_SPECIFIED,
+          "this process, at "
+              + url
+              + (counts
+                  ? WAREHOUSE_FIELDS
+                  : "; its specification has no effect, because another Warehouse configures this process"));
     }
     return new WarehouseStatus(
         conditions.toList(),
@@ -68,12 +98,15 @@ public final class ProcessResources {
         null);
   }
 
-  private ComputeClusterStatus cluster(ComputeCluster cluster, Instant now) {
+  private ComputeClusterStatus cluster(ComputeCluster cluster, boolean counts, Instant now) {
     Conditions conditions = conditions(cluster, now);
     conditions.holds(
         ConditionType.READY,
         Reason.AS_SPECIFIED,
-        "one node, in this process; it is never suspended");
+        "one node, in this process; it is never suspended"
+            + (counts
+                ? "; of the specification, only limits apply in standalone mode"
+                : "; its limits have no effect, because a cluster of this name in another namespace takes precedence"));
     return new ComputeClusterStatus(
         conditions.toList(),
         cluster.getMetadata().getGeneration(),

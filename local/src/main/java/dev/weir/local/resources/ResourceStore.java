@@ -13,7 +13,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,6 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResourceStore {
   private static final int RESOURCES_MAX = 10_000;
+
+  /**
+   * Fixed width, so that the strings sort by time, and precise enough to order the documents of one
+   * file.
+   */
+  private static final DateTimeFormatter CREATED =
+      new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
 
   private final ObjectMapper json = new ObjectMapper();
   private final Path folder;
@@ -81,6 +92,13 @@ public final class ResourceStore {
         old == null
             ? UUID.randomUUID().toString()
             : old.document().path("metadata").path("uid").asText());
+    metadata.put(
+        "creationTimestamp",
+        old == null
+            ? CREATED.format(Instant.now())
+            : old.document()
+                .at("/metadata/creationTimestamp")
+                .asText(CREATED.format(Instant.EPOCH)));
     metadata.put("generation", old == null ? 1 : old.generation() + (sameSpec ? 0 : 1));
     stored.remove("status");
     if (old != null && old.document().has("status")) {

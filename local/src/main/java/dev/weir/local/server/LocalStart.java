@@ -122,7 +122,8 @@ public class LocalStart {
     TableFiller filler =
         new TableFiller(new SourceFiles(new NpmFiles(NpmFiles.defaultCache())), api);
     ProcessResources process =
-        new ProcessResources(version, base.toString(), "grpc://127.0.0.1:" + node.flightPort());
+        new ProcessResources(
+            store, node.meta(), version, base.toString(), "grpc://127.0.0.1:" + node.flightPort());
     return new LaptopResources(
         store, new LaptopReconciler(api, store, filler, process), watched(settings.config()));
   }

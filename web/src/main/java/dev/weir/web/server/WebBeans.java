@@ -13,6 +13,7 @@ import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.TableService;
+import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.dashboard.ChartDataService;
 import dev.weir.web.dashboard.DashboardService;
@@ -175,6 +176,12 @@ public class WebBeans {
   @Singleton
   LiveSeats liveSeats(LiveConfig config) {
     return new LiveSeats(config);
+  }
+
+  @Produces
+  @Singleton
+  ClusterService clusters(WebNode node) {
+    return node.clusters();
   }
 
   @Produces
