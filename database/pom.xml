@@ -8,7 +8,6 @@
   <description>The schema of the metadata DB, its migrations, and the repositories over it.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Not the Quarkus extensions: those fix the kind of database when the app is built. -->
     <dependency><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId></dependency>
