@@ -2,6 +2,7 @@ package dev.weir.storage;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
@@ -70,16 +71,23 @@ public final class StorageFailures {
    * @param file what it is, as the end of a phrase: {@code "the metadata of a table"}
    */
   public static WeirException ofUnreadable(String file, Throwable failure) {
-    boolean ofStore =
-        find(failure, StoreUnreachableException.class) != null
-            || find(failure, AccessDeniedException.class) != null;
-    return ofStore
+    return isUnavailable(failure)
         ? toWeirException("reading " + file, failure)
         : new WeirException(
             ErrorCode.CORRUPT_DATA_FILE,
             file + " cannot be read",
             "The file is missing or damaged: restore it, or read an older snapshot of the table.",
             failure);
+  }
+
+  /**
+   * Whether the store was unreachable or denied access, or the wait for it was interrupted,
+   * anywhere in the chain of causes. Such a failure implies nothing about the stored objects.
+   */
+  public static boolean isUnavailable(Throwable failure) {
+    return find(failure, StoreUnreachableException.class) != null
+        || find(failure, AccessDeniedException.class) != null
+        || find(failure, InterruptedIOException.class) != null;
   }
 
   /** Whether the disk under a folder was full, anywhere in the chain of causes. */

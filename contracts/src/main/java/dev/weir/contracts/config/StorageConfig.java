@@ -35,6 +35,8 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
    * @param attemptsMax tries of a request that may be repeated, the first one included
    * @param partBytes size of the parts of a large upload, 5 MiB to 1 GiB; an upload holds two parts
    *     in memory
+   * @param outageWaitMillis how long a request is retried, beyond {@code attemptsMax}, while the
+   *     server is unreachable or overloaded; 0 disables these retries
    */
   public record S3(
       String endpoint,
@@ -46,11 +48,15 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
       long connectTimeoutMillis,
       long requestTimeoutMillis,
       int attemptsMax,
-      int partBytes) {
+      int partBytes,
+      long outageWaitMillis) {
     public static final long CONNECT_TIMEOUT_MILLIS = 5_000;
     public static final long REQUEST_TIMEOUT_MILLIS = 60_000;
     public static final int ATTEMPTS_MAX = 5;
     public static final int PART_BYTES = 16 * 1024 * 1024;
+
+    /** Long enough for a storage pod to be replaced. */
+    public static final long OUTAGE_WAIT_MILLIS = 45_000;
 
     /** A bucket with the default timeouts and limits. */
     public static S3 of(
@@ -70,7 +76,8 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
           CONNECT_TIMEOUT_MILLIS,
           REQUEST_TIMEOUT_MILLIS,
           ATTEMPTS_MAX,
-          PART_BYTES);
+          PART_BYTES,
+          OUTAGE_WAIT_MILLIS);
     }
   }
 

@@ -72,6 +72,9 @@ final class IcebergErrors {
     if (StorageFailures.isDiskFull(failure)) {
       return of(StorageFailures.toWeirException("writing the table's metadata", failure));
     }
+    if (StorageFailures.isUnavailable(failure)) {
+      return of(StorageFailures.toWeirException("accessing the object store", failure));
+    }
     return body(500, "InternalServerError", "The catalog failed; its log has the details");
   }
 

@@ -10,6 +10,9 @@ import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.Keys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Request;
+import dev.weir.storage.OutageWait;
+import dev.weir.storage.StorageFailures;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +40,15 @@ public final class IcebergRestRouter {
   private static final String CONFIG = "config";
   private static final String IDEMPOTENCY_KEY_LIFETIME = "PT30M";
 
+  /**
+   * How long a request waits for an unreachable object store: less than the read timeout of
+   * clients, which otherwise cannot know whether a commit was applied. Iceberg's Java client sends
+   * a request six times if the 503 has {@code Retry-After}, so it outlasts an outage of about 45 s.
+   */
+  private static final Duration OUTAGE_WAIT = Duration.ofSeconds(6);
+
+  private static final Map<String, String> RETRY_SOON = Map.of("Retry-After", "1");
+
   private final MetaLog log;
   private final AccessDirectory directory;
   private final Function<String, CatalogContext> tenants;
@@ -57,14 +69,17 @@ public final class IcebergRestRouter {
   public RestResponse handle(RestRequest request) {
     try {
       List<CatalogChange> changes = new ArrayList<>();
-      Answer answer = answer(request, changes);
+      Answer answer = OutageWait.atMost(OUTAGE_WAIT, () -> answer(request, changes));
       byte[] body = answer.body() == null ? new byte[0] : Json.write(answer.body());
       return new RestResponse(answer.status(), answer.headers(), body, changes);
     } catch (RuntimeException e) {
       if (IcebergErrors.isDefect(e)) {
         LOG.error("iceberg rest failed method={} path={}", request.method(), request.path(), e);
       }
-      return failure(IcebergErrors.of(e));
+      ErrorResponse error = IcebergErrors.of(e);
+      return StorageFailures.isUnavailable(e)
+          ? new RestResponse(error.code(), RETRY_SOON, Json.write(error), List.of())
+          : failure(error);
     }
   }
 

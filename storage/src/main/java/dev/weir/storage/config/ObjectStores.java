@@ -5,11 +5,13 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
+import dev.weir.storage.OutageWait;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.folder.FolderObjectStore;
 import dev.weir.storage.s3.S3ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -48,7 +50,7 @@ public final class ObjectStores {
     ObjectStore store = S3ObjectStore.open(config);
     try {
       // A wrong endpoint, key or bucket is said at the start, not by the first query.
-      List<ObjectInfo> unused = store.list("", "", 1);
+      List<ObjectInfo> unused = OutageWait.atMost(Duration.ZERO, () -> store.list("", "", 1));
       return store;
     } catch (IOException failure) {
       store.close();

@@ -83,6 +83,7 @@ final class StorageConfigCheck {
         s3.partBytes() >= PART_BYTES_MIN && s3.partBytes() <= PART_BYTES_MAX,
         problems,
         "part-bytes is not between " + PART_BYTES_MIN + " and " + PART_BYTES_MAX);
+    require(s3.outageWaitMillis() >= 0, problems, "outage-wait-millis is negative");
     return problems;
   }
 

@@ -28,6 +28,7 @@ public final class StorageProperties {
   private static final String REQUEST_TIMEOUT = PREFIX + "request-timeout-millis";
   private static final String ATTEMPTS = PREFIX + "attempts-max";
   private static final String PART = PREFIX + "part-bytes";
+  private static final String OUTAGE_WAIT = PREFIX + "outage-wait-millis";
   private static final List<String> KNOWN =
       List.of(
           KIND,
@@ -41,7 +42,8 @@ public final class StorageProperties {
           CONNECT_TIMEOUT,
           REQUEST_TIMEOUT,
           ATTEMPTS,
-          PART);
+          PART,
+          OUTAGE_WAIT);
 
   private StorageProperties() {}
 
@@ -64,6 +66,7 @@ public final class StorageProperties {
       properties.put(REQUEST_TIMEOUT, Long.toString(s3.requestTimeoutMillis()));
       properties.put(ATTEMPTS, Integer.toString(s3.attemptsMax()));
       properties.put(PART, Integer.toString(s3.partBytes()));
+      properties.put(OUTAGE_WAIT, Long.toString(s3.outageWaitMillis()));
     }
     return properties;
   }
@@ -110,7 +113,8 @@ public final class StorageProperties {
         number(properties, CONNECT_TIMEOUT, StorageConfig.S3.CONNECT_TIMEOUT_MILLIS, problems),
         number(properties, REQUEST_TIMEOUT, StorageConfig.S3.REQUEST_TIMEOUT_MILLIS, problems),
         (int) number(properties, ATTEMPTS, StorageConfig.S3.ATTEMPTS_MAX, problems),
-        (int) number(properties, PART, StorageConfig.S3.PART_BYTES, problems));
+        (int) number(properties, PART, StorageConfig.S3.PART_BYTES, problems),
+        number(properties, OUTAGE_WAIT, StorageConfig.S3.OUTAGE_WAIT_MILLIS, problems));
   }
 
   private static String require(Map<String, String> properties, String key, List<String> problems) {

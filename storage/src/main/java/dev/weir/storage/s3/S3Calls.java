@@ -1,31 +1,50 @@
 package dev.weir.storage.s3;
 
+import dev.weir.storage.OutageWait;
 import io.minio.errors.MinioException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Sends requests, repeats those that failed for a passing reason, and waits for the answer. */
+/**
+ * Sends requests and retries transient failures: a fixed number of times, and beyond that for as
+ * long as a restart of the server may take. An interrupt ends the wait.
+ */
 final class S3Calls {
+  /** The first attempt may only have found a stale connection, however long it took. */
+  private static final int ATTEMPTS_MIN = 2;
+
   private final int attemptsMax;
+  private final Duration outageWait;
   private final Runnable onBroken;
   private final Runnable onExpired;
 
   /**
+   * @param outageWait how long a request is retried while the server is unavailable
    * @param onBroken called when a connection broke off, before the request is sent again
    * @param onExpired called when the credentials have expired, before the request is sent again
    */
-  S3Calls(int attemptsMax, Runnable onBroken, Runnable onExpired) {
+  S3Calls(int attemptsMax, Duration outageWait, Runnable onBroken, Runnable onExpired) {
     this.attemptsMax = attemptsMax;
+    this.outageWait = outageWait;
     this.onBroken = onBroken;
     this.onExpired = onExpired;
   }
 
   /** The same with a single try, for a question whose answer is not needed. */
   S3Calls once() {
-    return new S3Calls(1, onBroken, onExpired);
+    return new S3Calls(1, Duration.ZERO, onBroken, onExpired);
+  }
+
+  /**
+   * The same without waiting for an outage to end. Cleanup often follows a request that has just
+   * waited in vain, and must not delay its error.
+   */
+  S3Calls forCleanup() {
+    return new S3Calls(attemptsMax, Duration.ZERO, onBroken, onExpired);
   }
 
   /** One try of a request, to the end of what must be repeated together. */
@@ -53,6 +72,7 @@ final class S3Calls {
 
   /** The answer, or the SDK's failure. */
   <T> T callRaw(Attempt<T> attempt) throws GivenUpException, InterruptedIOException {
+    long startNanos = System.nanoTime();
     for (int tries = 1; ; tries++) {
       try {
         return attempt.run();
@@ -60,9 +80,9 @@ final class S3Calls {
         if (Thread.currentThread().isInterrupted()) {
           throw failure;
         }
-        giveUpOrWait(tries, failure);
+        giveUpOrWait(tries, startNanos, failure);
       } catch (IOException | MinioException failure) {
-        giveUpOrWait(tries, failure);
+        giveUpOrWait(tries, startNanos, failure);
       }
     }
   }
@@ -80,9 +100,9 @@ final class S3Calls {
     }
   }
 
-  private void giveUpOrWait(int tries, Exception failure)
+  private void giveUpOrWait(int tries, long startNanos, Exception failure)
       throws GivenUpException, InterruptedIOException {
-    if (tries >= attemptsMax || !S3Failures.isPassing(failure)) {
+    if (!shouldRetry(tries, Duration.ofNanos(System.nanoTime() - startNanos), failure)) {
       throw new GivenUpException(failure);
     }
     if (failure instanceof IOException) {
@@ -91,6 +111,17 @@ final class S3Calls {
       onExpired.run();
     }
     Backoff.await(tries);
+  }
+
+  private boolean shouldRetry(int tries, Duration elapsed, Exception failure) {
+    if (!S3Failures.isPassing(failure)) {
+      return false;
+    }
+    Duration wait = OutageWait.limit(outageWait);
+    if (wait.isZero() || !S3Failures.isOutage(failure)) {
+      return tries < attemptsMax;
+    }
+    return tries < ATTEMPTS_MIN || elapsed.compareTo(wait) < 0;
   }
 
   private static MinioException rethrow(Throwable failure) throws IOException, MinioException {

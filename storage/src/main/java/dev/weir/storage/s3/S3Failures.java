@@ -8,7 +8,9 @@ import io.minio.errors.ServerException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.security.cert.CertificateException;
 import java.util.Set;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** What an answer of an S3 server means. Pure. */
@@ -46,6 +48,10 @@ final class S3Failures {
     if (failure instanceof IOException io) {
       return new StoreUnreachableException("the S3 server does not answer: " + io.getMessage(), io);
     }
+    if (isPassing(failure)) {
+      return new StoreUnreachableException(
+          "the S3 server failed: " + failure.getMessage(), failure);
+    }
     return new IOException("request for " + key + " failed: " + failure.getMessage(), failure);
   }
 
@@ -62,6 +68,19 @@ final class S3Failures {
     return failure instanceof IOException
         || failure instanceof InsufficientDataException
         || (failure instanceof ServerException server && server.statusCode() >= 500);
+  }
+
+  /** Whether the server is unreachable or overloaded, so that only waiting helps. */
+  static boolean isOutage(Throwable failure) {
+    boolean full = failure instanceof ErrorResponseException response && isFull(response);
+    boolean untrusted =
+        failure instanceof SSLPeerUnverifiedException
+            || failure.getCause() instanceof CertificateException;
+    return isPassing(failure) && !isExpired(failure) && !full && !untrusted;
+  }
+
+  private static boolean isFull(ErrorResponseException response) {
+    return FULL.contains(codeOf(response)) || statusOf(response) == 507;
   }
 
   /** Whether the credentials were good once; there may be new ones. */
@@ -94,7 +113,7 @@ final class S3Failures {
     String code = codeOf(answer);
     String said = code + ": " + answer.errorResponse().message();
     int status = statusOf(answer);
-    if (FULL.contains(code) || status == 507) {
+    if (isFull(answer)) {
       return new DiskFullException(
           "the S3 server has no space left for " + key, new IOException(said, answer));
     }

@@ -69,8 +69,11 @@ final class S3InputStream extends InputStream {
     boolean interrupted =
         broken instanceof InterruptedIOException && Thread.currentThread().isInterrupted();
     close();
-    if (interrupted || etag == null || ++resumes > RESUMES_MAX) {
+    if (interrupted) {
       throw broken;
+    }
+    if (etag == null || ++resumes > RESUMES_MAX) {
+      throw S3Failures.translate(key.key(), broken);
     }
     Backoff.await(resumes);
     in = reader.request(key, position, S3Key.plainEtag(etag));

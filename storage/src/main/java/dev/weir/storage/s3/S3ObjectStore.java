@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -66,7 +67,10 @@ public final class S3ObjectStore implements ObjectStore {
     // this each try would find another one of them.
     this.calls =
         new S3Calls(
-            config.attemptsMax(), connections::evictAll, () -> S3Credentials.renew(credentials));
+            config.attemptsMax(),
+            Duration.ofMillis(config.outageWaitMillis()),
+            connections::evictAll,
+            () -> S3Credentials.renew(credentials));
     this.reader = new S3Reader(client, calls, config.bucket());
     this.writer = new S3Writer(client, calls, config.bucket());
     this.executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -293,17 +297,19 @@ public final class S3ObjectStore implements ObjectStore {
 
   private void deleteBatch(List<DeleteRequest.Object> names) throws IOException {
     DeleteResult answer =
-        calls.call(
-            config.bucket(),
-            () ->
-                S3Calls.await(
-                        client.deleteObjects(
-                            DeleteObjectsArgs.builder()
-                                .bucket(config.bucket())
-                                .objects(names)
-                                .quiet(true)
-                                .build()))
-                    .result());
+        calls
+            .forCleanup()
+            .call(
+                config.bucket(),
+                () ->
+                    S3Calls.await(
+                            client.deleteObjects(
+                                DeleteObjectsArgs.builder()
+                                    .bucket(config.bucket())
+                                    .objects(names)
+                                    .quiet(true)
+                                    .build()))
+                        .result());
     for (DeleteResult.Error error : answer.errors()) {
       if (!"NoSuchKey".equals(error.code())) {
         throw new IOException(

@@ -121,15 +121,17 @@ final class S3Writer {
 
   void abort(S3Multipart upload) throws IOException {
     try {
-      calls.callRaw(
-          () ->
-              S3Calls.await(
-                  client.abortMultipartUpload(
-                      AbortMultipartUploadArgs.builder()
-                          .bucket(bucket)
-                          .object(upload.key().full())
-                          .uploadId(upload.uploadId())
-                          .build())));
+      calls
+          .forCleanup()
+          .callRaw(
+              () ->
+                  S3Calls.await(
+                      client.abortMultipartUpload(
+                          AbortMultipartUploadArgs.builder()
+                              .bucket(bucket)
+                              .object(upload.key().full())
+                              .uploadId(upload.uploadId())
+                              .build())));
     } catch (S3Calls.GivenUpException failure) {
       if (!S3Failures.isMissing(failure.getCause())) {
         throw S3Failures.translate(upload.key().key(), failure.getCause());

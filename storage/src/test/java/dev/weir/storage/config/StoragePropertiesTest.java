@@ -25,7 +25,8 @@ class StoragePropertiesTest {
           1,
           2,
           3,
-          5 * 1024 * 1024);
+          5 * 1024 * 1024,
+          4);
 
   @Test
   void shouldReadBackEverySetting() {
@@ -75,7 +76,7 @@ class StoragePropertiesTest {
             ObjectStores.open(
                 StorageConfig.s3(
                     new StorageConfig.S3(
-                        "localhost", "", "Bucket_", "/x", true, "plain:secret", 0, 0, 0, 1))),
+                        "localhost", "", "Bucket_", "/x", true, "plain:secret", 0, 0, 0, 1, -1))),
         "endpoint",
         "region",
         "bucket",
@@ -84,7 +85,8 @@ class StoragePropertiesTest {
         "connect-timeout-millis",
         "request-timeout-millis",
         "attempts-max",
-        "part-bytes");
+        "part-bytes",
+        "outage-wait-millis");
     assertInvalid(() -> ObjectStores.open(StorageConfig.folder("relative")), "absolute");
     assertInvalid(
         () -> ObjectStores.open(new StorageConfig(StorageConfig.Kind.FOLDER, "/data", BUCKET)),

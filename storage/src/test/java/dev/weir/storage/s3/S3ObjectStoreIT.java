@@ -78,7 +78,7 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
   @Test
   void shouldUploadExactlyOneAndExactlyTwoParts() throws IOException {
     for (int parts = 1; parts <= 2; parts++) {
-      byte[] content = random(parts * config.partBytes());
+      byte[] content = random(parts * config.partBytes(), config.outageWaitMillis());
       Path file = Files.write(scratch.resolve("parts"), content);
 
       store.putFile("parts", file, PutCondition.NONE);
@@ -142,7 +142,8 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
                 500,
                 500,
                 2,
-                known.partBytes())),
+                known.partBytes(),
+                StorageConfig.S3.OUTAGE_WAIT_MILLIS)),
         "opening the object store");
   }
 
@@ -167,7 +168,8 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
         config.connectTimeoutMillis(),
         config.requestTimeoutMillis(),
         config.attemptsMax(),
-        config.partBytes());
+        config.partBytes(),
+        config.outageWaitMillis());
   }
 
   private static StorageConfig.S3 withBucket(StorageConfig.S3 config, String bucket) {

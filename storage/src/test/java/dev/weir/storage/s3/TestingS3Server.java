@@ -17,31 +17,47 @@ public final class TestingS3Server implements AutoCloseable {
   public static final Map<String, String> ENVIRONMENT =
       Map.of("TEST_ACCESS_KEY_ID", ACCESS_KEY, "TEST_SECRET_ACCESS_KEY", SECRET_KEY);
 
-  private final S3Proxy proxy;
+  private S3Proxy proxy;
+  private final int port;
   private final BlobStore blobs;
 
   private TestingS3Server(S3Proxy proxy, BlobStore blobs) {
     this.proxy = proxy;
+    this.port = proxy.getPort();
     this.blobs = blobs;
   }
 
   /** Starts a server without buckets. */
   public static TestingS3Server start() throws Exception {
     BlobStore blobs = new TestingAtomicBlobStore(new TransientNio2BlobStore());
+    return new TestingS3Server(listen(blobs, 0), blobs);
+  }
+
+  private static S3Proxy listen(BlobStore blobs, int port) throws Exception {
     S3Proxy proxy =
         S3Proxy.builder()
             .blobStore(blobs)
-            .endpoint(URI.create("http://127.0.0.1:0"))
+            .endpoint(URI.create("http://127.0.0.1:" + port))
             .awsAuthentication(AuthenticationType.AWS_V2_OR_V4, ACCESS_KEY, SECRET_KEY)
             .ignoreUnknownHeaders(true)
             .stopTimeout(0)
             .build();
     proxy.start();
-    return new TestingS3Server(proxy, blobs);
+    return proxy;
+  }
+
+  /** Closes the port and all connections; the objects are retained. */
+  public void stop() throws Exception {
+    proxy.stop();
+  }
+
+  /** Listens on the same port again after {@link #stop}. */
+  public void restart() throws Exception {
+    proxy = listen(blobs, port);
   }
 
   public int port() {
-    return proxy.getPort();
+    return port;
   }
 
   /** Makes a bucket and answers with the configuration of a store in it. */
@@ -53,7 +69,17 @@ public final class TestingS3Server implements AutoCloseable {
   /** Small parts and short waits, so that tests are quick. */
   static StorageConfig.S3 configOf(String endpoint, String bucket, String prefix) {
     return new StorageConfig.S3(
-        endpoint, "us-east-1", bucket, prefix, true, "env:TEST", 2_000, 10_000, 4, 5 * 1024 * 1024);
+        endpoint,
+        "us-east-1",
+        bucket,
+        prefix,
+        true,
+        "env:TEST",
+        2_000,
+        10_000,
+        4,
+        5 * 1024 * 1024,
+        0);
   }
 
   @Override
