@@ -11,4 +11,11 @@ public interface SearchServer extends SearchIndex {
    * @throws WeirException UNAVAILABLE with what is wrong
    */
   String product();
+
+  /**
+   * Creates the tenant's index if it is missing, and verifies that it accepts writes.
+   *
+   * @throws WeirException UNAVAILABLE with the cause
+   */
+  void verifyIndex(String tenant);
 }

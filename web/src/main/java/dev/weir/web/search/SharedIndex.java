@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 public final class SharedIndex implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(SharedIndex.class.getName());
   private static final long LOOK_SECONDS = 5;
+  private static final String TENANT = "default";
 
   private final SearchServer server;
   private final UpdatedIndex index;
@@ -47,7 +48,9 @@ public final class SharedIndex implements AutoCloseable {
 
   private void look() {
     try {
-      become(new State(true, server.product()));
+      String product = server.product();
+      server.verifyIndex(TENANT);
+      become(new State(true, product));
     } catch (WeirException e) {
       become(State.away(e));
     }

@@ -1,9 +1,12 @@
 package dev.weir.web.search.opensearch;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.web.search.SearchEntry;
 import dev.weir.web.search.SearchObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.opensearch.client.opensearch._types.VersionType;
 import org.opensearch.client.opensearch.core.BulkResponse;
 import org.opensearch.client.opensearch.core.bulk.BulkOperation;
@@ -15,7 +18,17 @@ import org.opensearch.client.opensearch.core.bulk.BulkResponseItem;
  */
 final class ObjectWriter {
   private static final int OPERATIONS_AT_ONCE = 2_000;
-  private static final int LETTERS_AT_ONCE = 4_000_000;
+
+  /** Half of the 10 MiB that small instances of Amazon OpenSearch Service accept. */
+  private static final int REQUEST_BYTES_MAX = 5 << 20;
+
+  /** An upper bound for an operation's action line: its id, version and version type. */
+  private static final int ACTION_BYTES = 200;
+
+  /** No object has this id. */
+  private static final String PROBE_ID = "probe";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int CONFLICT = 409;
 
   private final OpenSearchLink link;
@@ -24,7 +37,7 @@ final class ObjectWriter {
   private final long version;
   private final List<BulkOperation> entries = new ArrayList<>();
   private final List<BulkOperation> objects = new ArrayList<>();
-  private long letters;
+  private long bytes;
   private boolean late;
 
   /**
@@ -48,20 +61,40 @@ final class ObjectWriter {
     String id = Ids.of(object.key());
     List<SearchEntry> now = object.entries().get();
     for (int i = 0; i < now.size(); i++) {
-      entries.add(index(id + "-" + i, EntryDocument.of(now.get(i))));
-      letters += now.get(i).body().length();
+      EntryDocument document = EntryDocument.of(now.get(i));
+      reserve(sizeOf(document));
+      entries.add(index(id + "-" + i, document));
     }
     for (int i = now.size(); i < before; i++) {
+      reserve(0);
       entries.add(delete(id + "-" + i));
     }
-    objects.add(
-        now.isEmpty()
-            ? delete(id)
-            : index(id, new ObjectDocument(object.key(), object.stamp(), now.size())));
-    if (entries.size() + objects.size() >= OPERATIONS_AT_ONCE || letters >= LETTERS_AT_ONCE) {
+    ObjectDocument document = new ObjectDocument(object.key(), object.stamp(), now.size());
+    reserve(sizeOf(document));
+    objects.add(now.isEmpty() ? delete(id) : index(id, document));
+    return now.size();
+  }
+
+  /** Verifies that the index accepts writes, without changing any document. */
+  void probe() {
+    send(List.of(delete(PROBE_ID)));
+  }
+
+  /** Sends the pending operations first if another one would exceed the limits of a request. */
+  private void reserve(int documentBytes) {
+    int size = ACTION_BYTES + documentBytes;
+    if (entries.size() + objects.size() >= OPERATIONS_AT_ONCE || bytes + size > REQUEST_BYTES_MAX) {
       send();
     }
-    return now.size();
+    bytes += size;
+  }
+
+  private static int sizeOf(Object document) {
+    try {
+      return JSON.writeValueAsBytes(document).length;
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a search document cannot be serialized", e);
+    }
   }
 
   /**
@@ -79,25 +112,40 @@ final class ObjectWriter {
     // An object is not said to be there before all of its entries are.
     send(entries);
     send(objects);
-    letters = 0;
+    entries.clear();
+    objects.clear();
+    bytes = 0;
   }
 
   private void send(List<BulkOperation> operations) {
     if (operations.isEmpty()) {
       return;
     }
-    BulkResponse answer =
-        link.write(
+    Optional<BulkResponse> response =
+        link.writeUnlessTooLarge(
             client ->
                 client.bulk(bulk -> bulk.index(index).requireAlias(alias).operations(operations)));
-    for (BulkResponseItem item : answer.items()) {
+    if (response.isEmpty()) {
+      sendInHalves(operations);
+      return;
+    }
+    for (BulkResponseItem item : response.get().items()) {
       if (item.status() == CONFLICT) {
         late = true;
       } else if (item.error() != null) {
         throw link.unavailable("refuses: " + item.error().type() + " (" + item.status() + ")");
       }
     }
-    operations.clear();
+  }
+
+  private void sendInHalves(List<BulkOperation> operations) {
+    if (operations.size() == 1) {
+      throw link.unavailable(
+          "refuses a single document as too large (413); raise http.max_content_length");
+    }
+    int half = operations.size() / 2;
+    send(operations.subList(0, half));
+    send(operations.subList(half, operations.size()));
   }
 
   private <T> BulkOperation index(String id, T document) {

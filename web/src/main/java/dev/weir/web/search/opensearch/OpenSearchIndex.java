@@ -53,6 +53,14 @@ public final class OpenSearchIndex implements SearchServer {
   }
 
   @Override
+  public void verifyIndex(String tenant) {
+    if (indexes.createIfMissing(tenant)) {
+      known.remove(tenant);
+    }
+    new ObjectWriter(link, indexes.alias(tenant), true, clock.millis()).probe();
+  }
+
+  @Override
   public Map<String, String> stamps(String tenant) {
     return known(tenant).stamps();
   }

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -43,6 +44,7 @@ final class OpenSearchLink implements AutoCloseable {
   private static final int CONNECTIONS_MAX = 16;
 
   private static final int NO_ANSWER = -1;
+  private static final int TOO_LARGE = 413;
 
   /** A connection that was closed, too much to do, or a proxy without a server behind it. */
   private static final Set<Integer> PASSING = Set.of(NO_ANSWER, 429, 502, 503, 504);
@@ -141,6 +143,21 @@ final class OpenSearchLink implements AutoCloseable {
   /** As {@link #ask}, and waits longer. */
   <T> T write(Question<T> question) {
     return ask(writer, question);
+  }
+
+  /** As {@link #write}; empty if the request is larger than the server or a proxy accepts. */
+  <T> Optional<T> writeUnlessTooLarge(Question<T> question) {
+    return write(
+        patient -> {
+          try {
+            return Optional.of(question.ask(patient));
+          } catch (IOException | RuntimeException e) {
+            if (status(e) == TOO_LARGE) {
+              return Optional.empty();
+            }
+            throw e;
+          }
+        });
   }
 
   private <T> T ask(OpenSearchClient client, Question<T> question) {

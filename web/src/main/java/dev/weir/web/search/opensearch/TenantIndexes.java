@@ -4,12 +4,14 @@ import dev.weir.web.search.SearchWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.opensearch.client.opensearch._types.FieldValue;
 import org.opensearch.client.opensearch._types.OpenSearchException;
 import org.opensearch.client.opensearch._types.SortOrder;
 import org.opensearch.client.opensearch._types.mapping.DynamicMapping;
 import org.opensearch.client.opensearch._types.mapping.TypeMapping;
 import org.opensearch.client.opensearch.core.search.Hit;
+import org.opensearch.client.opensearch.indices.Alias;
 import org.opensearch.client.opensearch.indices.CreateIndexRequest;
 import org.opensearch.client.opensearch.indices.update_aliases.Action;
 
@@ -27,6 +29,11 @@ final class TenantIndexes {
   /** Nobody fills an index for so long: whoever began it was stopped. */
   private static final long FORSAKEN_MILLIS = Duration.ofDays(1).toMillis();
 
+  /** Enough for an OpenSearch that spans six zones. */
+  private static final int REPLICAS_MAX = 5;
+
+  private static final int BAD_REQUEST = 400;
+
   private final OpenSearchLink link;
   private final String prefix;
 
@@ -42,9 +49,7 @@ final class TenantIndexes {
   /** What the index that serves has; an empty one is made where there is none. */
   List<ObjectDocument> listObjects(String tenant) {
     String alias = alias(tenant);
-    if (!link.ask(client -> client.indices().existsAlias(exists -> exists.name(alias))).value()) {
-      first(alias);
-    }
+    createIfMissing(tenant);
     List<ObjectDocument> objects = new ArrayList<>();
     List<Hit<ObjectDocument>> page;
     do {
@@ -77,35 +82,55 @@ final class TenantIndexes {
     return objects;
   }
 
+  /** Returns true if the tenant had no index. */
+  boolean createIfMissing(String tenant) {
+    String alias = alias(tenant);
+    if (link.ask(client -> client.indices().existsAlias(exists -> exists.name(alias))).value()) {
+      return false;
+    }
+    // The first index has a fixed name, so that two web servers cannot create two.
+    create(alias + "-0", Map.of(alias, new Alias.Builder().build()));
+    return true;
+  }
+
   /** Begins an empty index, which does not serve yet. */
   String create(String tenant, long nowMillis) {
     String index = alias(tenant) + "-" + nowMillis;
-    create(new CreateIndexRequest.Builder().index(index));
+    create(index, Map.of());
     return index;
   }
 
-  /** The first one has a fixed name, so that two web servers cannot make two. */
-  private void first(String alias) {
-    create(new CreateIndexRequest.Builder().index(alias + "-0").aliases(alias, served -> served));
-  }
-
-  private void create(CreateIndexRequest.Builder index) {
-    CreateIndexRequest request =
-        index
-            .mappings(mapping())
-            .settings(settings -> settings.numberOfShards(1).autoExpandReplicas("0-1"))
-            .build();
+  /**
+   * Creates an index with the fewest replicas that OpenSearch accepts. With {@code
+   * cluster.routing.allocation.awareness.balance} the number of copies must be a multiple of the
+   * number of zones, and reading that number would need a cluster-wide permission.
+   */
+  private void create(String index, Map<String, Alias> aliases) {
     link.write(
         client -> {
-          try {
-            return client.indices().create(request).index();
-          } catch (OpenSearchException e) {
-            if ("resource_already_exists_exception".equals(e.error().type())) {
-              return request.index();
+          for (int replicas = 1; ; replicas++) {
+            try {
+              return client.indices().create(request(index, aliases, replicas)).index();
+            } catch (OpenSearchException e) {
+              if ("resource_already_exists_exception".equals(e.error().type())) {
+                return index;
+              }
+              if (e.status() != BAD_REQUEST || replicas == REPLICAS_MAX) {
+                throw e;
+              }
             }
-            throw e;
           }
         });
+  }
+
+  private static CreateIndexRequest request(
+      String index, Map<String, Alias> aliases, int replicasMax) {
+    return new CreateIndexRequest.Builder()
+        .index(index)
+        .aliases(aliases)
+        .mappings(mapping())
+        .settings(settings -> settings.numberOfShards(1).autoExpandReplicas("0-" + replicasMax))
+        .build();
   }
 
   private static TypeMapping mapping() {

@@ -9,15 +9,18 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.SearchHit;
+import dev.weir.web.search.SearchEntry;
 import dev.weir.web.search.SearchIndex;
 import dev.weir.web.search.SearchIndexContractTest;
 import dev.weir.web.search.SearchObject;
+import dev.weir.web.search.SharedIndex;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWarehouse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -115,6 +118,64 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
         .singleElement()
         .asString()
         .matches("weir-search-[0-9a-f]{32}-[1-9][0-9]+");
+  }
+
+  @Test
+  void shouldCreateIndexesInAClusterOfThreeZones() throws Exception {
+    String settings =
+        """
+        {"transient": {"cluster.routing.allocation.awareness.balance": %s,
+         "cluster.routing.allocation.awareness.attributes": "zone",
+         "cluster.routing.allocation.awareness.force.zone.values": "a,b,c"}}""";
+    assertThat(server.ask("PUT", "/_cluster/settings", settings.formatted(true)))
+        .contains("\"acknowledged\":true");
+    try {
+      index.write("zones", List.of(object("k", "1", entry("a", "Delay", ""))));
+      index.replace("zones", List.of(object("k", "1", entry("b", "Delay", ""))));
+
+      assertThat(find(index, "zones", "delay")).containsExactly("b");
+      assertThat(server.ask("GET", "/weir-search-" + Ids.of("zones") + "/_settings"))
+          .contains("\"auto_expand_replicas\":\"0-2\"");
+    } finally {
+      server.ask(
+          "PUT",
+          "/_cluster/settings",
+          "{\"transient\": {\"cluster.routing.allocation.awareness.*\": null}}");
+    }
+  }
+
+  @Test
+  void shouldSplitRequestsThatAreTooLarge() {
+    // One object of 7 MB as JSON, with three bytes for each character.
+    SearchEntry[] entries = new SearchEntry[30];
+    Arrays.setAll(entries, i -> entry("e" + i, "Delay", "遅延 ".repeat(16_000)));
+
+    index.write("large", List.of(object("k", "1", entries)));
+
+    assertThat(find(index, "large", "delay")).hasSize(30);
+    List<SearchObject> huge = List.of(object("h", "1", entry("h", "Delay", "x ".repeat(600_000))));
+    assertThatThrownBy(() -> index.write("large", huge))
+        .hasMessageContaining("http.max_content_length");
+  }
+
+  @Test
+  void shouldNotReportAHealthyServerWithoutAWritableIndex(@TempDir Path data) throws Exception {
+    index.verifyIndex("default");
+    String settings = "/weir-search-" + Ids.of("default") + "/_settings";
+    server.ask("PUT", settings, "{\"index.blocks.write\": true}");
+    try (TestingWarehouse warehouse = new TestingWarehouse();
+        WebNode web = web(data, warehouse)) {
+      SharedIndex shared = web.search().shared().orElseThrow();
+      while (!shared.state().detail().contains("OpenSearch")) {
+        Thread.sleep(20);
+      }
+
+      assertThat(shared.state().answers()).isFalse();
+      assertThat(shared.state().detail()).contains("cluster_block_exception");
+
+      server.ask("PUT", settings, "{\"index.blocks.write\": null}");
+      awaitServer(web, true);
+    }
   }
 
   @Test

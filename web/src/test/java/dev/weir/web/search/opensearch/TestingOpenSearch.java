@@ -93,11 +93,17 @@ final class TestingOpenSearch implements AutoCloseable {
 
   /** The answer; empty when there is none. */
   String ask(String method, String path) throws InterruptedException {
+    return ask(method, path, "");
+  }
+
+  /** The response to a request with a JSON body; empty when there is none. */
+  String ask(String method, String path, String body) throws InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client
           .send(
               HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                  .method(method, HttpRequest.BodyPublishers.noBody())
+                  .header("Content-Type", "application/json")
+                  .method(method, HttpRequest.BodyPublishers.ofString(body))
                   .build(),
               HttpResponse.BodyHandlers.ofString())
           .body();
