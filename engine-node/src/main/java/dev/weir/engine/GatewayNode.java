@@ -92,6 +92,11 @@ public final class GatewayNode implements AutoCloseable {
     return node.sqlGateway().running();
   }
 
+  /** Fails all running statements with UNAVAILABLE, which their clients can still receive. */
+  public void abortRunning() {
+    node.sqlGateway().abortRunning();
+  }
+
   /** Stops the queries and frees everything. */
   @Override
   public void close() {

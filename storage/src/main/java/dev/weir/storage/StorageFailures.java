@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a failure of a store means to the caller of a part. Pure. */
 public final class StorageFailures {
+  /** The start of the catalog's 503 message when it cannot reach the store; gateways match it. */
+  public static final String CATALOG_ACCESS = "accessing the object store";
+
   private StorageFailures() {}
 
   /**

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param parameterRows for a change that is made for many rows of parameters, in one commit: the
  *     file that has them, as COPY names it; null: {@code parameters} are the only row. Stays in the
  *     process
+ * @param writeId of all submissions with this id that change the rows of a table, at most one
+ *     commits and the others return its count; null: every submission commits. Set by jobs only
  */
 public record QueryRequest(
     Caller caller,
@@ -35,7 +37,8 @@ public record QueryRequest(
     long timeoutMillis,
     long rowsMax,
     boolean useCache,
-    @Nullable String parameterRows) {
+    @Nullable String parameterRows,
+    @Nullable String writeId) {
 
   /** A statement that runs once. */
   public QueryRequest(
@@ -62,6 +65,7 @@ public record QueryRequest(
         timeoutMillis,
         rowsMax,
         useCache,
+        null,
         null);
   }
 
@@ -85,7 +89,8 @@ public record QueryRequest(
         timeoutMillis,
         rowsMax,
         useCache,
-        parameterRows);
+        parameterRows,
+        writeId);
   }
 
   /** The same on another cluster. */
@@ -102,7 +107,8 @@ public record QueryRequest(
         timeoutMillis,
         rowsMax,
         useCache,
-        parameterRows);
+        parameterRows,
+        writeId);
   }
 
   /** The same for each row of a file, see {@link #parameterRows}. */
@@ -119,7 +125,26 @@ public record QueryRequest(
         timeoutMillis,
         rowsMax,
         useCache,
-        file);
+        file,
+        writeId);
+  }
+
+  /** The same with a {@link #writeId}. */
+  public QueryRequest withWriteId(@Nullable String id) {
+    return new QueryRequest(
+        caller,
+        sql,
+        parameters,
+        filters,
+        defaultNamespace,
+        origin,
+        cluster,
+        asOf,
+        timeoutMillis,
+        rowsMax,
+        useCache,
+        parameterRows,
+        id);
   }
 
   /** The same with {@code filters} instead of its own. */
@@ -136,6 +161,7 @@ public record QueryRequest(
         timeoutMillis,
         rowsMax,
         useCache,
-        parameterRows);
+        parameterRows,
+        writeId);
   }
 }

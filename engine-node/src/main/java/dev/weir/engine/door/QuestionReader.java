@@ -30,17 +30,18 @@ final class QuestionReader {
   static QueryRequest request(Question question) {
     try {
       return new QueryRequest(
-          caller(question.getCaller()),
-          question.getSql(),
-          values(question.getParametersList()),
-          question.getFiltersList().stream().map(QuestionReader::filter).toList(),
-          question.hasDefaultNamespace() ? question.getDefaultNamespace() : null,
-          origin(question.getOrigin()),
-          question.hasCluster() ? question.getCluster() : null,
-          question.hasAsOf() ? Instant.parse(question.getAsOf()) : null,
-          question.getTimeoutMillis(),
-          question.getRowsMax(),
-          question.getUseCache());
+              caller(question.getCaller()),
+              question.getSql(),
+              values(question.getParametersList()),
+              question.getFiltersList().stream().map(QuestionReader::filter).toList(),
+              question.hasDefaultNamespace() ? question.getDefaultNamespace() : null,
+              origin(question.getOrigin()),
+              question.hasCluster() ? question.getCluster() : null,
+              question.hasAsOf() ? Instant.parse(question.getAsOf()) : null,
+              question.getTimeoutMillis(),
+              question.getRowsMax(),
+              question.getUseCache())
+          .withWriteId(question.hasWriteId() ? question.getWriteId() : null);
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,

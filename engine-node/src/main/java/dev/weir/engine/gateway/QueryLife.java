@@ -111,7 +111,7 @@ final class QueryLife implements AutoCloseable {
   private void answer(TrackedQuery query, ParsedStatement statement, @Nullable BatchSink sink) {
     QueryContext context = query.context();
     query.kind(statement.mode() == Dialect.Mode.RUN ? "SELECT" : "EXPLAIN");
-    Resolution resolution = sessions.resolve(context, statement);
+    Resolution resolution = resolve(query, statement);
     query.meter().tables(resolution.pinned());
     if (statement.mode() == Dialect.Mode.RUN) {
       query.use().reads(resolution);
@@ -144,6 +144,18 @@ final class QueryLife implements AutoCloseable {
         }
       }
     } finally {
+      deadline.cancel(false);
+    }
+  }
+
+  /** Interruptible, because reading table metadata waits for an unreachable object store. */
+  private Resolution resolve(TrackedQuery query, ParsedStatement statement) {
+    ScheduledFuture<?> deadline = armDeadline(query);
+    try {
+      query.stopper().enterWait();
+      return sessions.resolve(query.context(), statement);
+    } finally {
+      query.stopper().leaveWait();
       deadline.cancel(false);
     }
   }

@@ -322,9 +322,11 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     return List.of(uses.after(known));
   }
 
-  /** Stops what runs, and lets go of every result. */
-  @Override
-  public void close() {
+  /**
+   * Fails all running statements with UNAVAILABLE. Called while the servers are still open, so that
+   * clients receive the error instead of a reset stream.
+   */
+  public void abortRunning() {
     for (TrackedQuery query : registry.running()) {
       query
           .stopper()
@@ -332,6 +334,12 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
               new WeirException(
                   ErrorCode.UNAVAILABLE, "the node is stopping", "Try again in a moment."));
     }
+  }
+
+  /** Stops what runs, and lets go of every result. */
+  @Override
+  public void close() {
+    abortRunning();
     workers.shutdown();
     try {
       boolean ignored = workers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);

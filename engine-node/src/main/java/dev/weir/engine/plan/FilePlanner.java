@@ -1,8 +1,8 @@
 package dev.weir.engine.plan;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.query.SharedLoads;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.storage.StorageFailures;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.apache.iceberg.io.FileIO;
  */
 public final class FilePlanner {
   private final FileIO io;
-  private final Cache<String, DecodedManifest> manifests;
+  private final SharedLoads<String, DecodedManifest> manifests;
   private final SnapshotDeletes deletes;
 
   /**
@@ -40,10 +40,11 @@ public final class FilePlanner {
     this.io = io;
     this.deletes = new SnapshotDeletes(io, entriesMax);
     this.manifests =
-        Caffeine.newBuilder()
-            .maximumWeight(entriesMax)
-            .<String, DecodedManifest>weigher((path, manifest) -> manifest.files().size() + 1)
-            .build();
+        new SharedLoads<>(
+            Caffeine.newBuilder()
+                .maximumWeight(entriesMax)
+                .<String, DecodedManifest>weigher((path, manifest) -> manifest.files().size() + 1)
+                .build());
   }
 
   /**
@@ -105,7 +106,7 @@ public final class FilePlanner {
   }
 
   private List<DataFile> entries(ResolvedTable table, ManifestFile manifest) {
-    DecodedManifest decoded = manifests.get(manifest.path(), path -> read(table, manifest));
+    DecodedManifest decoded = manifests.load(manifest.path(), path -> read(table, manifest));
     // For every table again: a manifest of another table may be in the cache already.
     if (!decoded.isWithin(table.metadata().location())) {
       throw StrangeFile.of(table.name().toString());

@@ -1,7 +1,7 @@
 package dev.weir.engine.plan;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.engine.query.SharedLoads;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.storage.iceberg.TableFolder;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class SnapshotDeletes {
   private record Key(String table, long snapshot) {}
 
   private final FileIO io;
-  private final Cache<Key, Map<String, List<DeleteFile>>> known;
+  private final SharedLoads<Key, Map<String, List<DeleteFile>>> known;
 
   /**
    * @param filesMax data files with deletes that are kept
@@ -34,10 +34,11 @@ final class SnapshotDeletes {
   SnapshotDeletes(FileIO io, int filesMax) {
     this.io = io;
     this.known =
-        Caffeine.newBuilder()
-            .maximumWeight(filesMax)
-            .<Key, Map<String, List<DeleteFile>>>weigher((key, files) -> files.size() + 1)
-            .build();
+        new SharedLoads<>(
+            Caffeine.newBuilder()
+                .maximumWeight(filesMax)
+                .<Key, Map<String, List<DeleteFile>>>weigher((key, files) -> files.size() + 1)
+                .build());
   }
 
   /** The deletes of each data file that has some, by its location. */
@@ -47,7 +48,7 @@ final class SnapshotDeletes {
             .noneMatch(manifest -> manifest.hasAddedFiles() || manifest.hasExistingFiles());
     return none
         ? Map.of()
-        : known.get(
+        : known.load(
             new Key(table.metadata().uuid(), snapshot.snapshotId()), key -> read(table, snapshot));
   }
 

@@ -2,6 +2,7 @@ package dev.weir.engine.resolve;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.engine.query.SharedLoads;
 import dev.weir.storage.StorageFailures;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
@@ -22,13 +23,15 @@ public final class MetadataCache {
 
   private final FileIO io;
   private final Cache<String, Entry> entries;
+  private final SharedLoads<String, Entry> loads;
 
   /** Small and kept apart, so that a list of all columns needs each file only once. */
-  private final Cache<String, RelationShape> shapes =
-      Caffeine.newBuilder()
-          .maximumWeight(SHAPE_COLUMNS_MAX)
-          .<String, RelationShape>weigher((location, shape) -> 1 + shape.columns().size())
-          .build();
+  private final SharedLoads<String, RelationShape> shapes =
+      new SharedLoads<>(
+          Caffeine.newBuilder()
+              .maximumWeight(SHAPE_COLUMNS_MAX)
+              .<String, RelationShape>weigher((location, shape) -> 1 + shape.columns().size())
+              .build());
 
   public MetadataCache(FileIO io, long bytesMax) {
     this.io = io;
@@ -37,23 +40,24 @@ public final class MetadataCache {
             .maximumWeight(bytesMax)
             .<String, Entry>weigher((location, entry) -> entry.bytes())
             .build();
+    this.loads = new SharedLoads<>(entries);
   }
 
   /** The table metadata at that location. */
   public TableMetadata table(String location) {
     return (TableMetadata)
-        entries.get(location, key -> load(key, TableMetadataParser::read)).metadata();
+        loads.load(location, key -> load(key, TableMetadataParser::read)).metadata();
   }
 
   /** The view metadata at that location. */
   public ViewMetadata view(String location) {
     return (ViewMetadata)
-        entries.get(location, key -> load(key, ViewMetadataParser::read)).metadata();
+        loads.load(location, key -> load(key, ViewMetadataParser::read)).metadata();
   }
 
   /** What the table or view looks like whose metadata is at that location. */
   RelationShape shape(String location, boolean view) {
-    return shapes.get(
+    return shapes.load(
         location,
         key -> {
           Entry known = entries.getIfPresent(key);

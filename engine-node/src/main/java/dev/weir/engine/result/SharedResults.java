@@ -7,6 +7,7 @@ import dev.weir.contracts.query.QueryStats;
 import dev.weir.engine.result.ResultSpool.ResultWriter;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
+import dev.weir.storage.OutageWait;
 import dev.weir.storage.PutCondition;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -120,7 +121,7 @@ public final class SharedResults implements AutoCloseable {
   public @Nullable Found find(String name) {
     try {
       boolean ignored = looked.await(FIRST_LOOK_SECONDS, TimeUnit.SECONDS);
-      return known.contains(name) ? read(name) : null;
+      return known.contains(name) ? OutageWait.atMost(Duration.ZERO, () -> read(name)) : null;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return null;

@@ -13,6 +13,7 @@ import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.NoSuchViewException;
 import org.apache.iceberg.exceptions.NotAuthorizedException;
 import org.apache.iceberg.exceptions.RESTException;
+import org.apache.iceberg.exceptions.ServiceFailureException;
 import org.apache.iceberg.exceptions.ValidationException;
 
 /** Failures of the catalog as failures of Weir. Stateless. */
@@ -27,6 +28,20 @@ public final class CommitFailures {
   }
 
   /**
+   * Whether the catalog rejected a commit because it could not reach the object store. Iceberg's
+   * client reports every 503 as an unknown outcome and retains the status only in the message.
+   */
+  static boolean isCatalogWithoutStore(Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof ServiceFailureException) {
+        return String.valueOf(cause.getMessage())
+            .contains("503: " + StorageFailures.CATALOG_ACCESS);
+      }
+    }
+    return false;
+  }
+
+  /**
    * @param what was to be done, as the end of "could not …"
    */
   public static WeirException of(RuntimeException failure, String what) {
@@ -35,6 +50,12 @@ public final class CommitFailures {
     }
     String message = "could not " + what + ": " + failure.getMessage();
     return switch (failure) {
+      case CommitStateUnknownException rejected when isCatalogWithoutStore(rejected) ->
+          new WeirException(
+              ErrorCode.UNAVAILABLE,
+              "could not " + what + ": the catalog cannot reach the object store",
+              "Nothing was committed. Check that the object store is reachable, then try again.",
+              rejected);
       case CommitStateUnknownException unknown ->
           new WeirException(
               ErrorCode.COMMIT_STATE_UNKNOWN,
@@ -60,18 +81,21 @@ public final class CommitFailures {
           new WeirException(ErrorCode.UNAUTHENTICATED, message, null, stranger);
       case RESTException unreachable ->
           new WeirException(ErrorCode.UNAVAILABLE, message, "Try again in a moment.", unreachable);
-      default -> other(failure, message);
+      default -> other(failure, what, message);
     };
   }
 
   // Iceberg wraps what its file layer and its catalog say; below may be a cause with a better name.
-  private static WeirException other(RuntimeException failure, String message) {
+  private static WeirException other(RuntimeException failure, String what, String message) {
     Throwable cause = failure.getCause();
     for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
       if (cause instanceof WeirException coded) {
         return coded;
       }
       cause = cause.getCause();
+    }
+    if (StorageFailures.isUnavailable(failure) && !StorageFailures.isDiskFull(failure)) {
+      return StorageFailures.toWeirException("the attempt to " + what, failure);
     }
     return StorageFailures.isDiskFull(failure)
         ? SqlFailures.diskFull(failure)

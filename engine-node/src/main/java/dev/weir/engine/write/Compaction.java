@@ -61,9 +61,7 @@ public final class Compaction {
     Relation relation = access.require(asked, RelationKind.TABLE, Privilege.INSERT, context);
     RowCheck.requireWhole(relation);
     TableIdentifier name = TableAccess.identifier(relation);
-    Table table =
-        CatalogCalls.call(
-            "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+    Table table = VerifiedCommits.load(catalogs, name, context);
     StatementRun run = new StatementRun(context, progress);
     Outcome done = Outcome.NOTHING;
     // What was tried or made is not looked at again, so that this comes to an end.

@@ -108,6 +108,11 @@ public final class DataStatements implements AutoCloseable {
         .sweep(config.stagingFolder(), config.orphanAgeMillis());
   }
 
+  /** Deletes orphan files that no journal of this node records. */
+  public Vacuum vacuum() {
+    return new Vacuum(store, catalogs, access);
+  }
+
   /** What makes empty tables. */
   public TableCreation creation() {
     return creation;
@@ -201,9 +206,7 @@ public final class DataStatements implements AutoCloseable {
     }
     RowCheck check = RowCheck.of(relation, sessions);
     TableIdentifier name = TableAccess.identifier(relation);
-    Table table =
-        CatalogCalls.call(
-            "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+    Table table = VerifiedCommits.load(catalogs, name, context);
     List<String> columns = columns(insert, TableLayout.of(table));
     ComposedSql text = query(insert, rows);
     QueryContext bound = text.bind(context);

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.iceberg.DeleteFiles;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
@@ -124,15 +125,10 @@ final class RowChanges {
     return relation;
   }
 
-  private Table load(TableIdentifier name, QueryContext context) {
-    return CatalogCalls.call(
-        "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
-  }
-
   private WriteResult deleteAll(Relation relation, QueryContext context)
       throws InterruptedException {
     TableIdentifier name = TableAccess.identifier(relation);
-    Table table = load(name, context);
+    Table table = VerifiedCommits.load(catalogs, name, context);
     Snapshot base = table.currentSnapshot();
     if (base == null) {
       return WriteResult.NOTHING;
@@ -140,12 +136,15 @@ final class RowChanges {
     long rows = countRows(table, base, context);
     CatalogCalls.run(
         "delete the rows of " + name,
-        () ->
-            table
-                .newDelete()
-                .scanManifestsWith(ManifestWork.of(table))
-                .deleteFromRowFilter(Expressions.alwaysTrue())
-                .commit());
+        () -> {
+          DeleteFiles delete =
+              table
+                  .newDelete()
+                  .scanManifestsWith(ManifestWork.of(table))
+                  .deleteFromRowFilter(Expressions.alwaysTrue());
+          WriteId.of(context).recordIn(delete, rows);
+          delete.commit();
+        });
     return WriteResult.of(rows, List.of());
   }
 
@@ -193,7 +192,7 @@ final class RowChanges {
     TableIdentifier name = TableAccess.identifier(relation);
     RowCheck check = RowCheck.of(relation, sessions);
     for (int attempt = 1; ; attempt++) {
-      Table table = load(name, context);
+      Table table = VerifiedCommits.load(catalogs, name, context);
       TableLayout layout = TableLayout.of(table);
       ChangeStatement statement =
           new ChangeStatement(name, alias, assignments, where, layout, check, rows);

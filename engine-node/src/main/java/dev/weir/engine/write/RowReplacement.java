@@ -194,8 +194,11 @@ final class RowReplacement {
       throws IOException {
     List<DataFile> rewritten =
         writer.publisher().publish(table, outcome.written(), context.queryId(), work);
+    long rows =
+        added.isEmpty() ? outcome.rows() : added.stream().mapToLong(DataFile::recordCount).sum();
     Consumer<OverwriteFiles> changes =
         overwrite -> {
+          WriteId.of(context).recordIn(overwrite, rows);
           overwrite.deleteFiles(DataFileSet.of(outcome.removed()), outcome.deletes());
           rewritten.forEach(overwrite::addFile);
           added.forEach(overwrite::addFile);

@@ -64,9 +64,7 @@ final class RowUpserts {
       TableIdentifier name, Insert insert, QueryContext context, Progress progress)
       throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
-      Table table =
-          CatalogCalls.call(
-              "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+      Table table = VerifiedCommits.load(catalogs, name, context);
       try {
         return runOnce(table, name, insert, context, progress);
       } catch (RuntimeException failure) {

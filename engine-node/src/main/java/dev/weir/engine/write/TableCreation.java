@@ -7,6 +7,7 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.SupportsNamespaces;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
 
 /** Makes tables: empty ones, and ones that are there with their first rows or not at all. */
 public final class TableCreation {
@@ -41,14 +42,24 @@ public final class TableCreation {
   /** Begins a table that is there once the transaction is committed. */
   Transaction begin(TableIdentifier name, TableDefinition definition, QueryContext context) {
     return CatalogCalls.call(
-        "create the table " + name, () -> builder(name, definition, context).createTransaction());
+        "create the table " + name,
+        () ->
+            VerifiedCommits.ofCreate(
+                builder(name, definition, context).createTransaction(), context));
   }
 
   /** Begins a table that takes the place of one of that name, if there is one. */
   Transaction beginReplace(TableIdentifier name, TableDefinition definition, QueryContext context) {
     return CatalogCalls.call(
         "replace the table " + name,
-        () -> builder(name, definition, context).createOrReplaceTransaction());
+        () -> {
+          Catalog.TableBuilder builder = builder(name, definition, context);
+          try {
+            return VerifiedCommits.ofReplace(builder.replaceTransaction(), context);
+          } catch (NoSuchTableException absent) {
+            return VerifiedCommits.ofCreate(builder.createTransaction(), context);
+          }
+        });
   }
 
   /** Runs the steps that end in the commit of {@code creation}. */

@@ -287,7 +287,9 @@ public final class TableLoader {
       String report = load.rejects().keep(store, load.context().queryId());
       return result.with(load.rejects().count(), report, notes);
     } catch (IOException failure) {
-      throw SqlFailures.of(failure);
+      // The rows are committed: an error would make the client load them a second time.
+      notes.add("the report of rejected rows could not be stored: " + failure.getMessage());
+      return result.with(load.rejects().count(), null, notes);
     }
   }
 
@@ -316,8 +318,7 @@ public final class TableLoader {
       access.require(exact, RelationKind.TABLE, Privilege.UPDATE, context);
       RowCheck.requireWhole(relation);
     }
-    return CatalogCalls.call(
-        "load the table " + exact, () -> catalogs.tables(context.caller()).loadTable(exact));
+    return VerifiedCommits.load(catalogs, exact, context);
   }
 
   private static TableDefinition define(

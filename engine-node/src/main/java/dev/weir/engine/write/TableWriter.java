@@ -114,9 +114,12 @@ final class TableWriter {
           published,
           work,
           () -> {
-            if (!published.isEmpty()) {
+            // Without rows, a snapshot is still needed to record the write id.
+            WriteId writeId = WriteId.of(context);
+            if (!published.isEmpty() || writeId.value() != null) {
               AppendFiles append = creation.newAppend().scanManifestsWith(ManifestWork.of(table));
               published.forEach(append::appendFile);
+              writeId.recordIn(append, rowsOf(files));
               append.commit();
             }
             record.writeTo(creation, context.queryId());
@@ -246,6 +249,7 @@ final class TableWriter {
               context.queryId(),
               append -> {
                 added.forEach(append::addFile);
+                WriteId.of(context).recordIn(append, rowsOf(files));
                 validate(append, base, record, key.isEmpty() ? null : range);
               });
           return true;
@@ -338,7 +342,11 @@ final class TableWriter {
     }
   }
 
+  /** Deletes the files of a failed statement. During an outage they are left to VACUUM. */
   void withdraw(List<DataFile> published, Exception cause) {
+    if (CommitFailures.isCatalogWithoutStore(cause)) {
+      return;
+    }
     try {
       publisher.withdraw(published);
     } catch (IOException failure) {

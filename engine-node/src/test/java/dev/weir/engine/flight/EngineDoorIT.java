@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Iterables;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.resolve.MetaClient;
 import dev.weir.engine.resolve.MetadataCache;
 import dev.weir.engine.testing.TestingNode;
@@ -25,6 +26,9 @@ import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +96,28 @@ class EngineDoorIT {
       assertThat(
               column(connection.getMetaData().getColumns(null, "default", "t", null), "TYPE_NAME"))
           .containsExactly("BIGINT", "VARCHAR");
+    }
+  }
+
+  @Test
+  void shouldReportARetryableErrorWhenTheGatewayStops() throws Exception {
+    SqlGateway gateway = (SqlGateway) node.gateway();
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement();
+        ExecutorService client = Executors.newSingleThreadExecutor()) {
+      // Given
+      Future<Boolean> query =
+          client.submit(
+              () -> statement.executeQuery("SELECT count(*) FROM range(100000000000)").next());
+
+      // When
+      while (!query.isDone()) {
+        gateway.abortRunning();
+        Thread.sleep(20);
+      }
+
+      // Then
+      assertThatThrownBy(query::get).hasMessageContaining("UNAVAILABLE: the node is stopping");
     }
   }
 

@@ -27,6 +27,11 @@ final class GatewayEndpoints implements AutoCloseable {
 
   private static final Duration DRAIN = Duration.ofSeconds(PodEnvironment.GATEWAY_DRAIN_SECONDS);
 
+  /** Aborted statements end, and their clients fetch the error, before the endpoints close. */
+  private static final Duration ABORT_DRAIN = Duration.ofSeconds(5);
+
+  private static final Duration ABORT_QUIET = Duration.ofSeconds(1);
+
   private final Lifecycle lifecycle = new Lifecycle();
   private final GatewayComponent gateway;
   private final GatewayNode node;
@@ -70,6 +75,8 @@ final class GatewayEndpoints implements AutoCloseable {
     gateway.flight().leave();
     if (!queries.drain(node::running, QUIET, DRAIN)) {
       LOG.atWarn().addKeyValue("queries", node.running()).log("queries are cut off");
+      node.abortRunning();
+      boolean unused = queries.drain(node::running, ABORT_QUIET, ABORT_DRAIN);
     }
     lifecycle.close();
   }

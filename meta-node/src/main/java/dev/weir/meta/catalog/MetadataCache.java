@@ -35,7 +35,13 @@ public final class MetadataCache {
 
   /** The metadata at that location, read when it is not here. */
   TableMetadata load(String location) {
-    return tables.get(location, file -> TableMetadataParser.read(io, file));
+    // Read outside the cache's lock, or requests would wait for an outage one after another.
+    TableMetadata table = tables.getIfPresent(location);
+    if (table == null) {
+      table = TableMetadataParser.read(io, location);
+      tables.put(location, table);
+    }
+    return table;
   }
 
   /** Remembers what has just been written. */

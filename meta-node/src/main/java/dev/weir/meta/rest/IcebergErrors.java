@@ -73,7 +73,7 @@ final class IcebergErrors {
       return of(StorageFailures.toWeirException("writing the table's metadata", failure));
     }
     if (StorageFailures.isUnavailable(failure)) {
-      return of(StorageFailures.toWeirException("accessing the object store", failure));
+      return of(StorageFailures.toWeirException(StorageFailures.CATALOG_ACCESS, failure));
     }
     return body(500, "InternalServerError", "The catalog failed; its log has the details");
   }

@@ -78,7 +78,7 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
   @Test
   void shouldUploadExactlyOneAndExactlyTwoParts() throws IOException {
     for (int parts = 1; parts <= 2; parts++) {
-      byte[] content = random(parts * config.partBytes(), config.outageWaitMillis());
+      byte[] content = random(parts * config.partBytes());
       Path file = Files.write(scratch.resolve("parts"), content);
 
       store.putFile("parts", file, PutCondition.NONE);
@@ -183,6 +183,7 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
         config.connectTimeoutMillis(),
         config.requestTimeoutMillis(),
         config.attemptsMax(),
-        config.partBytes());
+        config.partBytes(),
+        config.outageWaitMillis());
   }
 }

@@ -40,6 +40,9 @@ final class QuestionWriter {
     if (request.asOf() != null) {
       question.setAsOf(request.asOf().toString());
     }
+    if (request.writeId() != null) {
+      question.setWriteId(request.writeId());
+    }
     return question.build();
   }
 

@@ -45,6 +45,7 @@ public final class RemoteGateway implements QueryGateway {
   public QueryHandle submit(QueryRequest request) {
     return taking.ask(
         request.caller(),
+        GatewayFailures.isReadOnly(request.sql()),
         door -> handle(door, request.caller(), door.submit(QuestionWriter.question(request))));
   }
 
@@ -52,6 +53,7 @@ public final class RemoteGateway implements QueryGateway {
   public QueryHandle run(QueryRequest request) {
     return taking.ask(
         request.caller(),
+        GatewayFailures.isReadOnly(request.sql()),
         door -> handle(door, request.caller(), door.run(QuestionWriter.question(request))));
   }
 
@@ -64,6 +66,7 @@ public final class RemoteGateway implements QueryGateway {
   public StatementDescription describe(QueryRequest request) {
     return taking.ask(
         request.caller(),
+        true,
         door -> Documents.description(door.describe(QuestionWriter.question(request)).getJson()));
   }
 

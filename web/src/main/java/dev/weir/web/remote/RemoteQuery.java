@@ -2,7 +2,6 @@ package dev.weir.web.remote;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
@@ -65,8 +64,12 @@ final class RemoteQuery implements QueryHandle {
     try {
       return seen(gateway.read(name()));
     } catch (StatusException e) {
-      throw MetaErrors.fromStatus(e);
+      throw failure(e);
     }
+  }
+
+  private WeirException failure(StatusException e) {
+    return GatewayFailures.of(e, GatewayFailures.isReadOnly(last.status().sql()));
   }
 
   private QueryStatus seen(QueryDocument document) {
@@ -88,7 +91,7 @@ final class RemoteQuery implements QueryHandle {
           seen(next);
         }
       } catch (StatusException e) {
-        throw MetaErrors.fromStatus(e);
+        throw failure(e);
       } finally {
         news.cancel("no longer waited for", null);
       }
@@ -123,7 +126,7 @@ final class RemoteQuery implements QueryHandle {
       }
     } catch (StatusException e) {
       if (!closed.get()) {
-        listener.accept(LostQuery.of(last.status(), MetaErrors.fromStatus(e)));
+        listener.accept(LostQuery.of(last.status(), failure(e)));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -138,7 +141,7 @@ final class RemoteQuery implements QueryHandle {
     try {
       var unused = gateway.cancel(name());
     } catch (StatusException e) {
-      WeirException failure = MetaErrors.fromStatus(e);
+      WeirException failure = GatewayFailures.of(e, true);
       if (failure.code() != ErrorCode.QUERY_NOT_FOUND) {
         throw failure;
       }
@@ -162,14 +165,13 @@ final class RemoteQuery implements QueryHandle {
     write(gateway.arrow(name()), out);
   }
 
-  private static void write(BlockingClientCall<?, Piece> pieces, OutputStream out)
-      throws IOException {
+  private void write(BlockingClientCall<?, Piece> pieces, OutputStream out) throws IOException {
     try {
       for (Piece piece = pieces.read(); piece != null; piece = pieces.read()) {
         piece.getContent().writeTo(out);
       }
     } catch (StatusException e) {
-      throw MetaErrors.fromStatus(e);
+      throw failure(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");

@@ -3,7 +3,6 @@ package dev.weir.web.remote;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
@@ -46,7 +45,7 @@ public final class RemoteUploads implements FileUploads {
 
   private LoadAnswer send(LoadHead head, Caller caller, InputStream body) throws IOException {
     LoadPart first = LoadPart.newBuilder().setHead(head).build();
-    return send(body, taking.ask(caller, door -> open(door, first)));
+    return send(body, taking.ask(caller, true, door -> open(door, first)), head.getPreview());
   }
 
   /** The body is not touched before a gateway has said that it takes it. */
@@ -66,7 +65,8 @@ public final class RemoteUploads implements FileUploads {
     }
   }
 
-  private static LoadAnswer send(InputStream body, BlockingClientCall<LoadPart, LoadAnswer> call)
+  private static LoadAnswer send(
+      InputStream body, BlockingClientCall<LoadPart, LoadAnswer> call, boolean preview)
       throws IOException {
     boolean ended = false;
     boolean wanted = true;
@@ -87,7 +87,8 @@ public final class RemoteUploads implements FileUploads {
       }
       return taken;
     } catch (StatusException e) {
-      throw MetaErrors.fromStatus(e);
+      // A gateway that has not received the whole file has not loaded it.
+      throw GatewayFailures.of(e, preview || !wanted);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the server is stopping");

@@ -2,7 +2,6 @@ package dev.weir.web.remote;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.part.GatewayLeaving;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -34,9 +33,10 @@ final class TakingGateway {
   /**
    * The answer of the first gateway that takes the call.
    *
+   * @param readOnly whether the call cannot change anything
    * @throws WeirException what that one failed with; UNAVAILABLE when none took it in time
    */
-  <A> A ask(Caller caller, Call<A> call) {
+  <A> A ask(Caller caller, boolean readOnly, Call<A> call) {
     long deadline = System.nanoTime() + patience.toNanos();
     while (true) {
       WeirException refusal =
@@ -45,10 +45,10 @@ final class TakingGateway {
         try {
           return call.on(gateway);
         } catch (StatusException e) {
-          refusal = MetaErrors.fromStatus(e);
           if (!wasNotTaken(e)) {
-            throw refusal;
+            throw GatewayFailures.of(e, readOnly);
           }
+          refusal = GatewayFailures.of(e, true);
         }
       }
       if (System.nanoTime() > deadline) {

@@ -16,6 +16,7 @@ import dev.weir.queue.Job;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.result.KeptResults;
 import dev.weir.worker.query.QueryOfJob;
+import dev.weir.worker.query.ResumableQuery;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
@@ -64,14 +65,10 @@ public final class ExportRunner implements JobHandler {
     Job job = run.job();
     try {
       BackgroundExport export = JSON.readValue(job.arguments(), BackgroundExport.class);
-      QueryHandle query = gateway.submit(QueryOfJob.request(export.query(), owners.load(job), job));
-      QueryStatus status;
-      try {
-        status = QueryOfJob.succeed(query, run);
-      } catch (InterruptedException e) {
-        query.cancel();
-        throw e;
-      }
+      ResumableQuery.Outcome outcome =
+          new ResumableQuery(gateway, QueryOfJob.request(export.query(), owners.load(job), job))
+              .run(null, query -> await(query, run));
+      QueryStatus status = QueryOfJob.requireSuccess(outcome.status());
       if (status.stats().truncated()) {
         throw new WeirException(
             ErrorCode.RESULT_TOO_LARGE,
@@ -79,7 +76,7 @@ public final class ExportRunner implements JobHandler {
             "Export it in parts, with a WHERE for each.");
       }
       run.progress(-1, "writes %,d rows".formatted(status.stats().rowsReturned()));
-      long bytes = keep(job.id(), query, export.format());
+      long bytes = keep(job.id(), outcome.query(), export.format());
       return JSON.writeValueAsString(
           new ExportedFile(
               export.name(),
@@ -91,6 +88,15 @@ public final class ExportRunner implements JobHandler {
       throw new IllegalStateException("a stored export is not JSON", e);
     } catch (IOException e) {
       throw StorageFailures.toWeirException("writing the file", e);
+    }
+  }
+
+  private static QueryStatus await(QueryHandle query, JobRun run) throws InterruptedException {
+    try {
+      return QueryOfJob.await(query, run);
+    } catch (InterruptedException e) {
+      query.cancel();
+      throw e;
     }
   }
 

@@ -12,6 +12,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.notebook.Cell;
@@ -25,6 +26,7 @@ import dev.weir.database.NotebookRun;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.database.RunDocument;
 import dev.weir.queue.Job;
+import dev.weir.worker.query.ResumableQuery;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
@@ -85,19 +87,24 @@ public final class NotebookRunner implements JobHandler {
     Predicate<String> tables = CellStatement.tables(gateway::describe, owner, spec.namespace());
     RunDocument document = new RunDocument();
     QueryStatus failed = null;
+    // Unique per attempt: a manual retry runs every cell again, including those that committed.
+    String execution = job.id() + "/" + started;
     for (int i = 0; i < cells.size(); i++) {
       Cell cell = cells.get(i);
       run.progress(
           100.0 * i / cells.size(), "cell " + (i + 1) + " of " + cells.size() + ": " + cell.name());
       CellStatement statement = CellStatement.of(spec, cell, tables);
-      QueryHandle query = gateway.submit(statement.request(owner, spec, origin(name, cell)));
-      QueryStatus status = await(query);
+      QueryRequest request =
+          statement.request(owner, spec, origin(name, cell)).withWriteId(execution + "/" + i);
+      ResumableQuery.Outcome outcome =
+          new ResumableQuery(gateway, request).run(null, NotebookRunner::await);
+      QueryStatus status = outcome.status();
       boolean succeeded = status.state() == QueryState.SUCCEEDED;
       document.add(
           new RunDocument.Ran(
               cell.name(), String.valueOf(cell.sql()), statement.reads(), statement.values()),
           status,
-          succeeded ? query : null);
+          succeeded ? outcome.query() : null);
       failed = failed == null && !succeeded ? status : failed;
     }
     WeirException failure = failed == null ? null : failure(failed);

@@ -26,17 +26,18 @@ public final class QueryOfJob {
   /** What the gateway is asked, with the rights of the job's owner. */
   public static QueryRequest request(BackgroundQuery query, Caller owner, Job job) {
     return new QueryRequest(
-        owner,
-        query.sql(),
-        query.values(),
-        List.of(),
-        query.namespace(),
-        new Origin(Origin.Kind.JOB, job.id(), cell(query)),
-        query.cluster(),
-        query.asOf() == null ? null : Instant.parse(query.asOf()),
-        query.timeoutMillis(),
-        query.rowsMax(),
-        query.cache());
+            owner,
+            query.sql(),
+            query.values(),
+            List.of(),
+            query.namespace(),
+            new Origin(Origin.Kind.JOB, job.id(), cell(query)),
+            query.cluster(),
+            query.asOf() == null ? null : Instant.parse(query.asOf()),
+            query.timeoutMillis(),
+            query.rowsMax(),
+            query.cache())
+        .withWriteId(job.id());
   }
 
   private static @Nullable String cell(BackgroundQuery query) {
@@ -44,12 +45,11 @@ public final class QueryOfJob {
   }
 
   /**
-   * Waits until the query has succeeded. It is stopped only when somebody cancels the job.
+   * Returns the final status if the query succeeded.
    *
    * @throws WeirException its failure
    */
-  public static QueryStatus succeed(QueryHandle query, JobRun run) throws InterruptedException {
-    QueryStatus status = await(query, run);
+  public static QueryStatus requireSuccess(QueryStatus status) {
     ErrorBody.Detail error = status.error();
     if (status.state() != QueryState.SUCCEEDED) {
       throw error == null
@@ -59,7 +59,8 @@ public final class QueryOfJob {
     return status;
   }
 
-  private static QueryStatus await(QueryHandle query, JobRun run) throws InterruptedException {
+  /** Waits for the final status. The query is stopped only when the job is cancelled. */
+  public static QueryStatus await(QueryHandle query, JobRun run) throws InterruptedException {
     try {
       while (true) {
         QueryStatus status = query.await(TOLD_EVERY);

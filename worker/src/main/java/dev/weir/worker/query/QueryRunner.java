@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.BackgroundQuery;
-import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -20,10 +19,8 @@ import dev.weir.worker.notebook.CellRuns;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
-import dev.weir.worker.run.Repeatable;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -31,13 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a query for which nobody waits, and keeps its result. A worker that takes the job over finds
- * the query where it runs; when it is gone, only a statement that changes nothing is run again.
- * Thread-safe.
+ * the query where it runs; when it is gone, it is submitted again if that cannot apply a change
+ * twice. Thread-safe.
  */
 public final class QueryRunner implements JobHandler {
-  /** What an attempt leaves that was lost before its query had an id. */
-  private static final String BEGUN = "begun";
-
   /** Ends of a query by which nothing was changed, and that another run may not meet. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(ErrorCode.UNAVAILABLE.name(), ErrorCode.CANCELLED.name());
@@ -86,24 +80,28 @@ public final class QueryRunner implements JobHandler {
   private String run(JobRun run, BackgroundQuery asked, BiConsumer<QueryStatus, QueryHandle> keeper)
       throws InterruptedException {
     Job job = run.job();
-    Caller owner = owners.load(job);
-    QueryRequest request = QueryOfJob.request(asked, owner, job);
-    Optional<QueryHandle> running = findRunning(job.progress().checkpoint(), owner, request);
-    QueryHandle query;
-    if (running.isPresent()) {
-      query = running.get();
-    } else {
-      run.checkpoint(BEGUN);
-      query = gateway.submit(request);
-      try {
-        run.checkpoint(query.id());
-      } catch (InterruptedException | WeirException e) {
-        // Nobody would find it any more, and stop it.
-        query.cancel();
-        throw e;
-      }
+    QueryRequest request = QueryOfJob.request(asked, owners.load(job), job);
+    Instant now = Instant.now();
+    QueryCheckpoint previous = QueryCheckpoint.parse(job.progress().checkpoint());
+    QueryHandle running = previous == null ? null : findRunning(previous, request, now);
+    QueryCheckpoint begun = new QueryCheckpoint(null, previous == null ? now : previous.since());
+    if (running == null) {
+      run.checkpoint(begun.format());
     }
-    QueryStatus status = QueryOfJob.succeed(query, run);
+    // An execution that an older worker submitted has no write id, so a second would not see it.
+    boolean deduplicated = running == null || begun.isDeduplicatedAt(now);
+    ResumableQuery.Outcome outcome =
+        new ResumableQuery(gateway, deduplicated ? request : request.withWriteId(null))
+            .run(
+                running,
+                execution -> {
+                  if (running == null || !running.id().equals(execution.id())) {
+                    checkpoint(run, begun, execution);
+                  }
+                  return QueryOfJob.await(execution, run);
+                });
+    QueryHandle query = outcome.query();
+    QueryStatus status = QueryOfJob.requireSuccess(outcome.status());
     run.progress(100, "keeps the result");
     try {
       KeptResults kept = results.get();
@@ -118,31 +116,37 @@ public final class QueryRunner implements JobHandler {
     }
   }
 
+  private static void checkpoint(JobRun run, QueryCheckpoint begun, QueryHandle query)
+      throws InterruptedException {
+    try {
+      run.checkpoint(new QueryCheckpoint(query.id(), begun.since()).format());
+    } catch (InterruptedException | WeirException e) {
+      // No other attempt could find the query and stop it.
+      query.cancel();
+      throw e;
+    }
+  }
+
   /**
-   * The query of an attempt before, when it still runs; none when it may be run anew.
+   * The query of an earlier attempt if it is still running; null if it may be submitted again.
    *
    * @throws WeirException COMMIT_STATE_UNKNOWN when it may have changed data
    */
-  private Optional<QueryHandle> findRunning(
-      @Nullable String checkpoint, Caller owner, QueryRequest request) {
-    if (checkpoint == null) {
-      return Optional.empty();
-    }
-    Optional<QueryHandle> found =
-        checkpoint.equals(BEGUN) ? Optional.empty() : gateway.find(checkpoint, owner);
-    QueryStatus status = found.map(QueryHandle::status).orElse(null);
+  private @Nullable QueryHandle findRunning(
+      QueryCheckpoint previous, QueryRequest request, Instant now) {
+    String id = previous.queryId();
+    QueryHandle found = id == null ? null : gateway.find(id, request.caller()).orElse(null);
+    QueryStatus status = found == null ? null : found.status();
     if (status != null && !status.state().isFinal()) {
       return found;
     }
     boolean without =
         status != null && status.error() != null && WITHOUT_EFFECT.contains(status.error().code());
-    if (!without && !Repeatable.is(gateway, request)) {
-      throw new WeirException(
-          ErrorCode.COMMIT_STATE_UNKNOWN,
-          "The statement was cut off, and whether it has changed data is not known.",
-          "Look at the data; ./weir jobs retry runs it again.");
+    QueryRequest again = previous.isDeduplicatedAt(now) ? request : request.withWriteId(null);
+    if (!without && !new ResumableQuery(gateway, again).isSafeToResubmit()) {
+      throw ResumableQuery.unknownOutcome();
     }
-    return Optional.empty();
+    return null;
   }
 
   private static BackgroundQuery read(String arguments) {

@@ -1,5 +1,7 @@
 package dev.weir.engine.command.run;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.command.AccessCommand;
 import dev.weir.engine.command.Command;
 import dev.weir.engine.command.CommandParser;
@@ -19,15 +21,24 @@ import dev.weir.engine.write.DataStatements;
 import dev.weir.engine.write.MetaCalls;
 import dev.weir.engine.write.ParameterRows;
 import dev.weir.engine.write.QueryColumns;
+import dev.weir.engine.write.ResubmittedWrites;
 import dev.weir.engine.write.StatementParameters;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.WriteResult;
+import dev.weir.storage.StorageFailures;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Every statement that is not a query: parses it and gives it to what runs its kind. */
 public final class Statements implements CommandRunner {
+  private static final Set<ErrorCode> CAUSED_BY_OTHER_COMMIT =
+      Set.of(ErrorCode.COMMIT_CONFLICT, ErrorCode.PRIMARY_KEY_DUPLICATE, ErrorCode.ALREADY_EXISTS);
+
   private final DataStatements data;
+  private final ResubmittedWrites resubmitted;
   private final CatalogStatements catalog;
   private final ShowStatements show;
   private final AccessStatements accessStatements;
@@ -54,6 +65,7 @@ public final class Statements implements CommandRunner {
     QueryColumns queries = new QueryColumns(sessions);
     ViewStatements views = new ViewStatements(catalogs, access, queries);
     this.data = data;
+    this.resubmitted = new ResubmittedWrites(catalogs, access);
     this.catalog = new CatalogStatements(catalogs, access, data, views);
     this.show =
         new ShowStatements(
@@ -83,6 +95,42 @@ public final class Statements implements CommandRunner {
 
   @Override
   public CommandResult run(Command command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    try {
+      return switch (command) {
+        case DataCommand change -> runOnce(change, change.table(), context, progress);
+        case TableCommand.CreateTableAs create ->
+            runOnce(create, create.table(), context, progress);
+        default -> dispatch(command, context, progress);
+      };
+    } catch (RuntimeException failure) {
+      // Iceberg reads manifests lazily, so a storage failure can surface in any statement.
+      throw StorageFailures.isUnavailable(failure)
+          ? StorageFailures.toWeirException(command.kind(), failure)
+          : failure;
+    }
+  }
+
+  /** Runs a write unless an execution with the same write id has committed. */
+  private CommandResult runOnce(
+      Command write, TableIdentifier table, QueryContext context, Progress progress)
+      throws InterruptedException {
+    OptionalLong before = resubmitted.findRows(table, context);
+    if (before.isPresent()) {
+      return Answers.count(before.getAsLong());
+    }
+    try {
+      return dispatch(write, context, progress);
+    } catch (WeirException failure) {
+      // An earlier execution that was still running may have committed since, and caused this.
+      if (!CAUSED_BY_OTHER_COMMIT.contains(failure.code())) {
+        throw failure;
+      }
+      return Answers.count(resubmitted.findRows(table, context).orElseThrow(() -> failure));
+    }
+  }
+
+  private CommandResult dispatch(Command command, QueryContext context, Progress progress)
       throws InterruptedException {
     return switch (command) {
       case DataCommand change -> changed(data.run(change, context, progress));

@@ -1,0 +1,40 @@
+package dev.weir.engine.write;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.engine.query.QueryContext;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/** Finds the commit of an earlier execution of a background statement. Thread-safe. */
+public final class ResubmittedWrites {
+  private final Catalogs catalogs;
+  private final TableAccess access;
+
+  public ResubmittedWrites(Catalogs catalogs, TableAccess access) {
+    this.catalogs = catalogs;
+    this.access = access;
+  }
+
+  /**
+   * The row count of the statement if it has committed to {@code table}; empty if it has not, or
+   * has no write id.
+   *
+   * @throws WeirException UNAVAILABLE if the table cannot be loaded now
+   */
+  public OptionalLong findRows(TableIdentifier table, QueryContext context) {
+    WriteId id = WriteId.of(context);
+    if (id.value() == null) {
+      return OptionalLong.empty();
+    }
+    Optional<TableIdentifier> name =
+        access
+            .find(table, context)
+            .filter(relation -> relation.getKind() == RelationKind.TABLE)
+            .map(TableAccess::identifier);
+    return name.isEmpty()
+        ? OptionalLong.empty()
+        : id.findRows(VerifiedCommits.load(catalogs, name.get(), context).snapshots());
+  }
+}

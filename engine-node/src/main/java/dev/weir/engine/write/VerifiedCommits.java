@@ -1,0 +1,224 @@
+package dev.weir.engine.write;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.query.QueryContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.BaseTransaction;
+import org.apache.iceberg.MetadataUpdate;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableOperations;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.Transactions;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.encryption.EncryptionManager;
+import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.CommitStateUnknownException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.RESTException;
+import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.io.LocationProvider;
+import org.apache.iceberg.metrics.MetricsReporter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Table operations that apply a statement's commit at most once and determine its outcome.
+ *
+ * <p>When the catalog's response is lost, the table is reloaded: the commit succeeded if its
+ * snapshot is there. Otherwise the same commit is sent again; both require the same parent
+ * snapshot, so only one can be applied. A commit onto a table that already has the statement's
+ * {@link WriteId} is refused. Not thread-safe.
+ */
+final class VerifiedCommits implements TableOperations {
+  /** Long enough for the catalog to elect a leader or restart. */
+  private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration VERIFY_INTERVAL = Duration.ofMillis(500);
+
+  /** The catalog discards reports. */
+  private static final MetricsReporter NO_REPORTS = report -> {};
+
+  private final TableOperations catalog;
+  private final WriteId writeId;
+
+  private VerifiedCommits(TableOperations catalog, QueryContext context) {
+    this.catalog = catalog;
+    this.writeId = WriteId.of(context);
+  }
+
+  /** Loads the table that a statement writes to. */
+  static Table load(Catalogs catalogs, TableIdentifier name, QueryContext context) {
+    BaseTable table =
+        CatalogCalls.call(
+            "load the table " + name,
+            () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
+    return new BaseTable(
+        new VerifiedCommits(table.operations(), context), table.name(), NO_REPORTS);
+  }
+
+  /** Wraps a transaction that creates a table and has no updates yet. */
+  static Transaction ofCreate(Transaction transaction, QueryContext context) {
+    BaseTransaction create = (BaseTransaction) transaction;
+    return Transactions.createTableTransaction(
+        create.tableName(),
+        new VerifiedCommits(create.underlyingOps(), context),
+        create.currentMetadata(),
+        NO_REPORTS);
+  }
+
+  /** Wraps a transaction that replaces a table and has no updates yet. */
+  static Transaction ofReplace(Transaction transaction, QueryContext context) {
+    BaseTransaction replace = (BaseTransaction) transaction;
+    return Transactions.replaceTableTransaction(
+        replace.tableName(),
+        new VerifiedCommits(replace.underlyingOps(), context),
+        replace.currentMetadata(),
+        NO_REPORTS);
+  }
+
+  @Override
+  public void commit(@Nullable TableMetadata base, TableMetadata next) {
+    if (base != null && writeId.findRows(base.snapshots()).isPresent()) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT,
+          "another execution of this statement has committed",
+          "Do not run it again.");
+    }
+    try {
+      catalog.commit(base, next);
+    } catch (RuntimeException failure) {
+      if (!isUndecided(failure)) {
+        throw failure;
+      }
+      decide(base, next, failure);
+    }
+  }
+
+  /** Returns if the commit is applied, and throws otherwise. */
+  private void decide(@Nullable TableMetadata base, TableMetadata next, RuntimeException first) {
+    OptionalLong snapshot = addedSnapshot(next);
+    if (snapshot.isEmpty()) {
+      throw unknown(first);
+    }
+    long deadline = System.nanoTime() + VERIFY_TIMEOUT.toNanos();
+    RuntimeException last = first;
+    do {
+      Presence presence = findSnapshot(snapshot.getAsLong());
+      if (presence == Presence.PRESENT) {
+        return;
+      }
+      if (presence == Presence.ABSENT) {
+        if (CommitFailures.isCatalogWithoutStore(first)) {
+          throw CommitFailures.of(first, "commit");
+        }
+        if (CommitFailures.isConflict(last) || last instanceof AlreadyExistsException) {
+          // The table has moved on, so the first request can no longer be applied either.
+          throw last;
+        }
+        try {
+          catalog.commit(base, next);
+          return;
+        } catch (RuntimeException failure) {
+          last = failure;
+        }
+      }
+    } while (System.nanoTime() - deadline < 0 && pause());
+    throw unknown(first);
+  }
+
+  private enum Presence {
+    PRESENT,
+    ABSENT,
+    UNKNOWN
+  }
+
+  private Presence findSnapshot(long id) {
+    try {
+      TableMetadata now = catalog.refresh();
+      return now != null && now.snapshot(id) != null ? Presence.PRESENT : Presence.ABSENT;
+    } catch (NoSuchTableException notCreated) {
+      return Presence.ABSENT;
+    } catch (RuntimeException unreachable) {
+      return Presence.UNKNOWN;
+    }
+  }
+
+  private static OptionalLong addedSnapshot(TableMetadata next) {
+    return next.changes().stream()
+        .filter(MetadataUpdate.AddSnapshot.class::isInstance)
+        .mapToLong(added -> ((MetadataUpdate.AddSnapshot) added).snapshot().snapshotId())
+        .findFirst();
+  }
+
+  /** Iceberg's client reports a timeout or a broken connection as a plain failure. */
+  private static boolean isUndecided(RuntimeException failure) {
+    return failure instanceof CommitStateUnknownException
+        || (failure instanceof RESTException && failure.getCause() instanceof IOException);
+  }
+
+  private static CommitStateUnknownException unknown(RuntimeException failure) {
+    return failure instanceof CommitStateUnknownException unknown
+        ? unknown
+        : new CommitStateUnknownException(failure);
+  }
+
+  /** Returns false if the statement is cancelled. */
+  private static boolean pause() {
+    try {
+      Thread.sleep(VERIFY_INTERVAL);
+      return true;
+    } catch (InterruptedException cancelled) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @Override
+  public TableMetadata current() {
+    return catalog.current();
+  }
+
+  @Override
+  public TableMetadata refresh() {
+    return catalog.refresh();
+  }
+
+  @Override
+  public FileIO io() {
+    return catalog.io();
+  }
+
+  @Override
+  public EncryptionManager encryption() {
+    return catalog.encryption();
+  }
+
+  @Override
+  public String metadataFileLocation(String fileName) {
+    return catalog.metadataFileLocation(fileName);
+  }
+
+  @Override
+  public LocationProvider locationProvider() {
+    return catalog.locationProvider();
+  }
+
+  @Override
+  public TableOperations temp(TableMetadata uncommitted) {
+    return catalog.temp(uncommitted);
+  }
+
+  @Override
+  public long newSnapshotId() {
+    return catalog.newSnapshotId();
+  }
+
+  @Override
+  public boolean requireStrictCleanup() {
+    return catalog.requireStrictCleanup();
+  }
+}

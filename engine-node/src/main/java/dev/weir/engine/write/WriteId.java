@@ -1,0 +1,48 @@
+package dev.weir.engine.write;
+
+import dev.weir.engine.query.QueryContext;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotUpdate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The id that all executions of one background statement share. It is stored in the summary of the
+ * statement's snapshot, so the table itself shows whether an interrupted execution committed.
+ *
+ * @param value null for a statement that is never resubmitted
+ */
+record WriteId(@Nullable String value) {
+  static final String ID = "weir.write-id";
+  static final String ROWS = "weir.write-rows";
+
+  static WriteId of(QueryContext context) {
+    return new WriteId(context.request().writeId());
+  }
+
+  /**
+   * Records the id in the snapshot that {@code update} creates.
+   *
+   * @param rows the count that the statement returns
+   */
+  void recordIn(SnapshotUpdate<?> update, long rows) {
+    if (value != null) {
+      update.set(ID, value);
+      update.set(ROWS, Long.toString(rows));
+    }
+  }
+
+  /** The count that the statement returned, if one of the snapshots is its commit. */
+  OptionalLong findRows(Iterable<Snapshot> snapshots) {
+    if (value != null) {
+      for (Snapshot snapshot : snapshots) {
+        Map<String, String> summary = snapshot.summary();
+        if (summary != null && value.equals(summary.get(ID))) {
+          return OptionalLong.of(Long.parseLong(summary.getOrDefault(ROWS, "0")));
+        }
+      }
+    }
+    return OptionalLong.empty();
+  }
+}

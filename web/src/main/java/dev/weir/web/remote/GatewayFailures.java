@@ -1,0 +1,65 @@
+package dev.weir.web.remote;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaErrors;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Translates failed gateway calls, including transport errors such as RST_STREAM. */
+final class GatewayFailures {
+  /** Statuses that gRPC itself assigns when a connection or stream breaks. */
+  private static final Set<Status.Code> TRANSPORT =
+      Set.of(
+          Status.Code.UNAVAILABLE,
+          Status.Code.CANCELLED,
+          Status.Code.INTERNAL,
+          Status.Code.UNKNOWN);
+
+  /** A read-only first keyword, after any whitespace, parentheses and comments. */
+  private static final Pattern READ_ONLY =
+      Pattern.compile(
+          "(?is)(?>[\\s(;]+|--[^\\n]*|/\\*(?:[^*/]++|\\*(?!/)|/(?!\\*))*+\\*/)*+"
+              + "(SELECT|WITH|FROM|VALUES|TABLE|PIVOT|UNPIVOT|SUMMARIZE|EXPLAIN|SHOW|DESCRIBE|DESC)"
+              + "\\b");
+
+  private GatewayFailures() {}
+
+  /** Whether the statement certainly changes nothing. */
+  static boolean isReadOnly(String sql) {
+    return READ_ONLY.matcher(sql).lookingAt();
+  }
+
+  /**
+   * The gateway's own error, or UNAVAILABLE or COMMIT_STATE_UNKNOWN if the gateway was lost.
+   *
+   * @param readOnly whether the interrupted work cannot have changed anything
+   */
+  static WeirException of(StatusException failure, boolean readOnly) {
+    if (!isConnectionLost(failure)) {
+      return MetaErrors.fromStatus(failure);
+    }
+    return readOnly
+        ? new WeirException(
+            ErrorCode.UNAVAILABLE,
+            "the connection to the gateway was lost; it may be restarting",
+            "Run the statement again.",
+            failure)
+        : new WeirException(
+            ErrorCode.COMMIT_STATE_UNKNOWN,
+            "the connection to the gateway was lost, and the statement may have committed",
+            "Check SHOW SNAPSHOTS before running it again. Writes that run in the background"
+                + " resume after a gateway restart.",
+            failure);
+  }
+
+  private static boolean isConnectionLost(StatusException failure) {
+    Metadata trailers = failure.getTrailers();
+    return TRANSPORT.contains(failure.getStatus().getCode())
+        && (trailers == null || !trailers.containsKey(MetaErrors.CODE))
+        && !(failure.getCause() instanceof InterruptedException);
+  }
+}
