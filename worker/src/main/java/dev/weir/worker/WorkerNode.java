@@ -17,6 +17,7 @@ import dev.weir.worker.run.Worker;
 import dev.weir.worker.schedule.Scheduler;
 import dev.weir.worker.upkeep.UpkeepPlanner;
 import dev.weir.worker.upkeep.UpkeepRunner;
+import dev.weir.worker.upkeep.VacuumRunner;
 import io.prometheus.client.CollectorRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -81,7 +82,8 @@ public final class WorkerNode implements AutoCloseable {
                     ports.reports(),
                     ports.store(),
                     clock),
-                new UpkeepRunner(ports.gateway(), owners, ports.catalog())),
+                new UpkeepRunner(ports.gateway(), owners, ports.catalog()),
+                new VacuumRunner(ports.gateway(), owners)),
             name,
             jobsMax,
             new JobMetrics(metrics, ports.coordination().jobs()),

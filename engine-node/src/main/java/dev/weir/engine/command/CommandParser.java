@@ -33,7 +33,8 @@ public final class CommandParser {
           Map.entry("CALL", "Table functions are asked with SELECT * FROM function(…)."),
           Map.entry("CHECKPOINT", "Every statement that succeeded is durable."),
           Map.entry("FORCE", "Every statement that succeeded is durable."),
-          Map.entry("VACUUM", "OPTIMIZE TABLE makes large files of small ones."),
+          Map.entry(
+              "VACUUM", "VACUUM TABLE deletes orphan files; OPTIMIZE TABLE merges small ones."),
           Map.entry("ANALYZE", "Statistics are kept with every data file."),
           Map.entry("BEGIN", ONE_STATEMENT),
           Map.entry("START", ONE_STATEMENT),
@@ -70,6 +71,9 @@ public final class CommandParser {
   }
 
   private static @Nullable Command parse(TokenReader reader, Token first, String head) {
+    if (VacuumParser.isNext(reader)) {
+      return VacuumParser.vacuum(reader);
+    }
     return switch (head) {
       case "CREATE", "DROP", "ALTER" -> changeCatalog(reader, head);
       case "INSERT" -> DataParser.insert(reader);

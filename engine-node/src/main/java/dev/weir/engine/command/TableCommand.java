@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.catalog.Namespace;
@@ -174,6 +175,20 @@ public sealed interface TableCommand extends Command {
     @Override
     public String kind() {
       return "OPTIMIZE TABLE";
+    }
+  }
+
+  /**
+   * VACUUM: deletes orphan files.
+   *
+   * @param table null for the whole warehouse
+   * @param retention younger files are retained
+   */
+  record Vacuum(@Nullable TableIdentifier table, Duration retention, boolean dryRun)
+      implements TableCommand {
+    @Override
+    public String kind() {
+      return "VACUUM";
     }
   }
 

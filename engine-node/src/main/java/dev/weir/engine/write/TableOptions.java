@@ -22,7 +22,7 @@ public final class TableOptions {
 
   /** The last says that the table follows a Table resource. */
   private static final List<String> PASSED_ON =
-      List.of("write.", "commit.", "history.", "read.", "weir.managed");
+      List.of("write.", "commit.", "history.", "read.", "gc.", "weir.managed");
 
   private static final Pattern SIZE =
       Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*(B|KB|MB|GB|KIB|MIB|GIB)?");

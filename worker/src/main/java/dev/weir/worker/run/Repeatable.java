@@ -9,7 +9,7 @@ import java.util.Set;
 /** Which statements may be run again when nobody knows how far they came. */
 public final class Repeatable {
   private static final Set<String> KINDS =
-      Set.of("SELECT", "EXPLAIN", "DESCRIBE", "SET", "OPTIMIZE TABLE");
+      Set.of("SELECT", "EXPLAIN", "DESCRIBE", "SET", "OPTIMIZE TABLE", "VACUUM");
 
   private Repeatable() {}
 

@@ -11,8 +11,7 @@ import org.apache.iceberg.util.PropertyUtil;
 
 /**
  * Finds the snapshots that are older than a table's retention. A snapshot that was current within
- * the last 24 hours is never among them: a query that started then may still read it. Pure
- * functions.
+ * the last 24 hours is never among them: a query that started then may still read it.
  */
 final class OldSnapshots {
   /** The longest time that a query may take. */
@@ -37,20 +36,19 @@ final class OldSnapshots {
     return Math.min(now.toEpochMilli() - age, currentThen);
   }
 
-  /** How many can go: none of a table that has no retention. */
+  /**
+   * The number of snapshots that an expiry would remove. Iceberg computes it, because tags and
+   * branches retain snapshots. Zero without a retention, and with {@code gc.enabled=false}, where
+   * Iceberg refuses to expire.
+   */
   static long count(Table table, Instant now) {
-    if (!table.properties().containsKey(TableProperties.MAX_SNAPSHOT_AGE_MS)) {
+    boolean gcEnabled =
+        PropertyUtil.propertyAsBoolean(
+            table.properties(), TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT);
+    if (!gcEnabled || !table.properties().containsKey(TableProperties.MAX_SNAPSHOT_AGE_MS)) {
       return 0;
     }
-    int kept =
-        PropertyUtil.propertyAsInt(
-            table.properties(),
-            TableProperties.MIN_SNAPSHOTS_TO_KEEP,
-            TableProperties.MIN_SNAPSHOTS_TO_KEEP_DEFAULT);
-    long before = before(table, now);
-    List<Snapshot> all = snapshots(table);
-    long old = all.stream().filter(snapshot -> snapshot.timestampMillis() < before).count();
-    return Math.max(0, Math.min(old, all.size() - kept));
+    return table.expireSnapshots().expireOlderThan(before(table, now)).apply().size();
   }
 
   private static List<Snapshot> snapshots(Table table) {

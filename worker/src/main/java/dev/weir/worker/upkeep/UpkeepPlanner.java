@@ -10,14 +10,18 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
+import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import io.grpc.StatusRuntimeException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
@@ -26,17 +30,19 @@ import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.util.PropertyUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Queues the upkeep of the table that needs it most: one table at a time, each once an hour at
- * most, behind every other job. For one thread.
+ * most, behind every other job. Also queues the daily VACUUM. For one thread.
  */
 public final class UpkeepPlanner {
   private static final String TENANT = "default";
   private static final String ADMINISTRATOR = "admin";
   private static final long HOUR_MILLIS = 3_600_000;
+  private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
   private static final long FILE_BYTES_DEFAULT = 500_000_000;
 
   /** A table with fewer files than this beyond those that its size needs is left alone. */
@@ -47,6 +53,13 @@ public final class UpkeepPlanner {
   private final JobQueue queue;
   private final Map<String, Need> known = new HashMap<>();
   private @Nullable String last;
+  private long vacuumDay = -1;
+
+  /** The last job of each table, by the table's UUID. */
+  private final Map<String, Submitted> submitted = new HashMap<>();
+
+  /** A job, and the version of the table for which it was queued. */
+  private record Submitted(String job, String metadata) {}
 
   /** What a table needs, found out at one of its versions. */
   private record Need(String metadata, long files, long epochMillis) {}
@@ -57,27 +70,66 @@ public final class UpkeepPlanner {
     this.queue = queue;
   }
 
-  /** Looks at the tables that have changed since the last time, and queues one job at most. */
+  /** Queues the day's VACUUM, and the upkeep of at most one table. */
   public void look(Instant now) {
+    submitVacuum(now);
     if (last != null && queue.find(last).map(job -> !job.state().isFinal()).orElse(false)) {
       return;
     }
-    Map<TableIdentifier, Long> needs = new HashMap<>();
-    for (Relation relation : tables()) {
-      TableIdentifier name =
-          TableIdentifier.of(
-              Namespace.of(relation.getName().getNamespaceList().toArray(new String[0])),
-              relation.getName().getName());
-      needs.put(name, need(relation, name, now));
+    List<Relation> tables = tables();
+    Set<String> present = tables.stream().map(Relation::getUuid).collect(Collectors.toSet());
+    known.keySet().retainAll(present);
+    submitted.keySet().retainAll(present);
+    Map<Relation, Long> needs = new HashMap<>();
+    for (Relation relation : tables) {
+      needs.put(relation, need(relation, now));
     }
-    needs.entrySet().stream()
-        .filter(need -> need.getValue() > 0)
-        .sorted(Map.Entry.<TableIdentifier, Long>comparingByValue().reversed())
-        .map(need -> submit(need.getKey(), now))
-        // One that was looked after within this hour has ended.
-        .filter(job -> !job.state().isFinal())
-        .findFirst()
-        .ifPresent(job -> last = job.id());
+    List<Relation> neediestFirst =
+        tables.stream()
+            .filter(relation -> needs.getOrDefault(relation, 0L) > 0)
+            .sorted(
+                Comparator.comparing((Relation relation) -> needs.getOrDefault(relation, 0L))
+                    .reversed())
+            .toList();
+    for (Relation relation : neediestFirst) {
+      Job job = submit(name(relation), now);
+      // A job that has ended is that of this hour, queued for an earlier version of the table.
+      if (!job.state().isFinal()) {
+        last = job.id();
+        submitted.put(relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation()));
+        return;
+      }
+    }
+  }
+
+  /** The key makes it one job a day across restarts and changes of the leading scheduler. */
+  private void submitVacuum(Instant now) {
+    long day = now.toEpochMilli() / DAY_MILLIS;
+    if (day != vacuumDay) {
+      var unused =
+          queue.submit(
+              NewJob.of(TENANT, ADMINISTRATOR, VacuumRunner.KIND, "Orphan files", "{}")
+                  .withPriority(NewJob.UPKEEP)
+                  .withKey("vacuum " + day));
+      vacuumDay = day;
+    }
+  }
+
+  private static TableIdentifier name(Relation relation) {
+    return TableIdentifier.of(
+        Namespace.of(relation.getName().getNamespaceList().toArray(new String[0])),
+        relation.getName().getName());
+  }
+
+  /**
+   * Whether a job has left this version of the table unchanged, so that its files cannot be merged:
+   * they are in different partitions, for example.
+   */
+  private boolean isCompacted(Relation relation) {
+    Submitted before = submitted.get(relation.getUuid());
+    return before != null
+        && before.metadata().equals(relation.getMetadataLocation())
+        && queue.find(before.job()).map(job -> job.state() == JobState.SUCCEEDED).orElse(false);
   }
 
   private List<Relation> tables() {
@@ -97,7 +149,7 @@ public final class UpkeepPlanner {
     }
   }
 
-  private long need(Relation relation, TableIdentifier name, Instant now) {
+  private long need(Relation relation, Instant now) {
     Need before = known.get(relation.getUuid());
     if (before != null
         && before.metadata().equals(relation.getMetadataLocation())
@@ -106,8 +158,8 @@ public final class UpkeepPlanner {
     }
     long files;
     try {
-      files = need(catalog.get().loadTable(name), now);
-    } catch (NoSuchTableException dropped) {
+      files = need(catalog.get().loadTable(name(relation)), isCompacted(relation), now);
+    } catch (NoSuchTableException | NotFoundException droppedOrDamaged) {
       files = 0;
     }
     known.put(
@@ -116,7 +168,7 @@ public final class UpkeepPlanner {
   }
 
   /** Files beyond those that the table's size needs, or old snapshots; 0 when there are few. */
-  private static long need(Table table, Instant now) {
+  private static long need(Table table, boolean compacted, Instant now) {
     Snapshot snapshot = table.currentSnapshot();
     if (snapshot == null) {
       return 0;
@@ -127,7 +179,7 @@ public final class UpkeepPlanner {
     long target =
         PropertyUtil.propertyAsLong(
             table.properties(), TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, FILE_BYTES_DEFAULT);
-    long surplus = files - bytes / Math.max(1, target) - 1;
+    long surplus = compacted ? 0 : files - bytes / Math.max(1, target) - 1;
     long need = Math.max(surplus, OldSnapshots.count(table, now));
     return need < SURPLUS_MIN ? 0 : need;
   }

@@ -44,6 +44,25 @@ class OldSnapshotsTest {
   }
 
   @Test
+  void shouldExpireNothingWhenGarbageCollectionIsDisabled() {
+    Table table =
+        table(
+            Map.of(TableProperties.MAX_SNAPSHOT_AGE_MS, "1", TableProperties.GC_ENABLED, "false"));
+
+    assertThat(OldSnapshots.count(table, NEXT_MONTH)).isZero();
+  }
+
+  @Test
+  void shouldNotCountSnapshotsThatTagsAndBranchesRetain() {
+    Table table = table(Map.of(TableProperties.MAX_SNAPSHOT_AGE_MS, "1"));
+    table.manageSnapshots().createTag("audit", table.history().get(0).snapshotId()).commit();
+    assertThat(OldSnapshots.count(table, NEXT_MONTH)).isEqualTo(1);
+
+    table.manageSnapshots().createBranch("test", table.history().get(1).snapshotId()).commit();
+    assertThat(OldSnapshots.count(table, NEXT_MONTH)).isZero();
+  }
+
+  @Test
   void shouldLetGoOfWhatRetentionNoLongerWants() {
     Map<String, String> days = Map.of(TableProperties.MAX_SNAPSHOT_AGE_MS, "86400000");
     assertThat(OldSnapshots.count(table(days), NEXT_MONTH)).isEqualTo(2);

@@ -19,6 +19,7 @@ import dev.weir.engine.write.NearestName;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableOptions;
+import dev.weir.engine.write.Vacuum;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,6 +63,7 @@ final class CatalogStatements {
       case TableCommand.CommentColumn comment -> commentColumn(comment, context);
       case TableCommand.SetOptions set -> setOptions(set, context);
       case TableCommand.Optimize optimize -> optimize(optimize, context, progress);
+      case TableCommand.Vacuum vacuum -> vacuum(vacuum, context);
       case TableCommand.RenameRelation rename when rename.view() ->
           views.rename(rename, context, progress);
       case TableCommand.RenameRelation rename -> renameTable(rename, context, progress);
@@ -267,6 +269,24 @@ final class CatalogStatements {
             "files_removed", "BIGINT", "files_added", "BIGINT", "rows", "BIGINT", "bytes", "BIGINT")
         .add(done.removed(), done.added(), done.rows(), done.bytes())
         .result();
+  }
+
+  private CommandResult vacuum(TableCommand.Vacuum vacuum, QueryContext context) {
+    Answers.Table result =
+        Answers.table(
+            "table",
+            "VARCHAR",
+            "orphan_files",
+            "BIGINT",
+            "orphan_bytes",
+            "BIGINT",
+            "skipped",
+            "VARCHAR");
+    for (Vacuum.Finding found :
+        CatalogCalls.call("vacuum", () -> data.vacuum().run(vacuum, context))) {
+      result.add(found.name(), found.orphans().size(), found.bytes(), found.skipped());
+    }
+    return result.result();
   }
 
   private CommandResult renameTable(
