@@ -176,6 +176,29 @@ class VacuumIT {
   }
 
   @Test
+  void shouldDeleteExpiredFilesOnceNoMetadataFileReferencesThem() {
+    long first = create("expired").currentSnapshot().snapshotId();
+    gateway.rows(
+        "ALTER TABLE expired SET ('write.metadata.delete-after-commit.enabled' = 'true',"
+            + " 'write.metadata.previous-versions-max' = '1')");
+    gateway.rows("TRUNCATE expired");
+    warehouse
+        .table("expired")
+        .expireSnapshots()
+        .expireSnapshotId(first)
+        .cleanExpiredFiles(false)
+        .commit();
+    String vacuum = "VACUUM TABLE expired RETAIN 0 HOURS FORCE";
+    assertThat(gateway.rows(vacuum)).isEqualTo("[[\"default.expired\",0,0,null]]");
+
+    gateway.rows("INSERT INTO expired VALUES (2)");
+
+    // A data file, its manifest and the manifest list
+    assertThat(gateway.rows(vacuum)).startsWith("[[\"default.expired\",3,");
+    assertThat(gateway.rows("FROM expired")).isEqualTo("[[2]]");
+  }
+
+  @Test
   void shouldSkipSharedLocationsAndTablesWithoutGarbageCollection() throws IOException {
     Table outer = create("enclosing");
     Table inner =
