@@ -27,6 +27,12 @@ public final class WeirApi implements AutoCloseable {
   /** Bytes of one answer. */
   public static final long ANSWER_BYTES_MAX = 64_000_000;
 
+  /**
+   * Marks the requests of a reconciler, whose reads are not visits. The server honors it only for
+   * the built-in administrator.
+   */
+  public static final String RECONCILER_HEADER = "X-Weir-Reconciler";
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(30);
   private static final int HTTP_INTERNAL = 500;
@@ -131,6 +137,7 @@ public final class WeirApi implements AutoCloseable {
     return HttpRequest.newBuilder(base.resolve(path))
         .timeout(timeout)
         .header("Authorization", "Bearer " + token.get())
+        .header(RECONCILER_HEADER, "true")
         .header("Accept", "application/json");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.crds.apply.WeirApi;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -11,6 +12,7 @@ import jakarta.inject.Inject;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -111,6 +113,41 @@ class AuditIT {
             "editor view Dashboard default/audited OK",
             "editor apply Notebook ops/audited OK",
             "editor apply Dashboard default/audited OK");
+  }
+
+  @Test
+  void shouldOmitTheReadsOfReconcilersAndOfNoUser() {
+    // Given
+    TestingApi user = admin.asNewUser("hider", meta);
+    admin.succeed("CREATE TABLE polled (id BIGINT PRIMARY KEY)");
+    admin.succeed("GRANT SELECT ON polled TO ROLE hider");
+    put(admin, "/api/v1/dashboards/polled", DASHBOARD.formatted("polled"));
+    put(admin, "/api/v1/notebooks/polled", NOTEBOOK.formatted("polled"));
+    List<String> paths =
+        List.of(
+            "/api/v1/dashboards/polled",
+            "/api/v1/notebooks/polled",
+            "/api/v1/catalog/default/polled");
+
+    // When the reconciler reads, and a user sends the same requests
+    for (String token : List.of(admin.token(), user.token())) {
+      try (WeirApi api = new WeirApi(base, () -> token, Duration.ofMinutes(1))) {
+        paths.forEach(path -> assertThat(api.find(path)).isPresent());
+      }
+    }
+
+    // Then
+    assertThat(log("hider")).filteredOn(entry -> entry.matches(".* view .*polled OK")).hasSize(3);
+    assertThat(log("admin")).noneMatch(entry -> entry.matches(".* view .*polled OK"));
+
+    // When the administrator opens them
+    paths.forEach(path -> assertThat(admin.get(path).statusCode()).isEqualTo(200));
+
+    // Then
+    assertThat(log("admin")).filteredOn(entry -> entry.matches(".* view .*polled OK")).hasSize(3);
+    admin.delete("/api/v1/dashboards/polled");
+    admin.delete("/api/v1/notebooks/polled");
+    admin.succeed("DROP TABLE polled");
   }
 
   @Test

@@ -66,6 +66,11 @@ public final class TableService {
     return answer(caller, loaded);
   }
 
+  /** As {@link #read}, but records neither a visit nor an audit entry. For reconcilers. */
+  public TableAnswer readWithoutVisit(Caller caller, String namespace, String name) {
+    return answer(caller, catalog.load(caller, namespace, name));
+  }
+
   /**
    * Changes what is said of a table or view and its columns.
    *

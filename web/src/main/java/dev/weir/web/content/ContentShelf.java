@@ -83,13 +83,19 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public StoredContent read(Caller caller, String slug) {
+    StoredContent stored = readWithoutVisit(caller, slug);
+    parts.visits().visit(caller, kind, slug);
+    return stored;
+  }
+
+  /** As {@link #read}, but records neither a visit nor an audit entry. */
+  public StoredContent readWithoutVisit(Caller caller, String slug) {
     StoredContent stored =
         cache
             .find(caller.tenant(), slug)
             .orElseThrow(() -> ContentWriter.notFound(key(caller, Slug.parse(slug))))
             .stored();
     ContentWriter.checkReader(caller, stored.summary());
-    parts.visits().visit(caller, kind, slug);
     return stored;
   }
 

@@ -40,6 +40,11 @@ public final class DashboardService {
     return answer(caller, stored);
   }
 
+  /** As {@link #read}, but records neither a visit nor an audit entry. For reconcilers. */
+  public DashboardAnswer readWithoutVisit(Caller caller, String slug) {
+    return answer(caller, shelf.readWithoutVisit(caller, slug));
+  }
+
   /**
    * Checks and stores a dashboard.
    *

@@ -78,6 +78,11 @@ public final class NotebookService {
     return answer(caller, shelf.read(caller, slug));
   }
 
+  /** As {@link #read}, but records neither a visit nor an audit entry. For reconcilers. */
+  public NotebookAnswer readWithoutVisit(Caller caller, String slug) {
+    return answer(caller, shelf.readWithoutVisit(caller, slug));
+  }
+
   /**
    * Checks and stores a notebook.
    *

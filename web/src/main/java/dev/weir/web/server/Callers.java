@@ -3,12 +3,15 @@ package dev.weir.web.server;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.apply.WeirApi;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /** Where the authentication filter leaves the caller of a request, and where resources find it. */
 public final class Callers {
   /** The request property that holds the {@link Caller}. Every REST door of Weir reads it. */
   public static final String PROPERTY = "weir.caller";
+
+  private static final String BUILT_IN_ADMIN = "admin";
 
   private Callers() {}
 
@@ -25,5 +28,17 @@ public final class Callers {
         ErrorCode.UNAUTHENTICATED,
         "The request carries no token.",
         "Send the header 'Authorization: Bearer TOKEN'; './weir token' prints one.");
+  }
+
+  /**
+   * Whether the operator or the standalone reconciler sent the request. Both authenticate as the
+   * built-in administrator; the header is ignored for every other user, administrators included, so
+   * that they cannot hide a view from the audit log.
+   */
+  static boolean isReconciler(ContainerRequestContext request) {
+    Caller caller = of(request);
+    return request.getHeaderString(WeirApi.RECONCILER_HEADER) != null
+        && caller.admin()
+        && caller.principal().equals(BUILT_IN_ADMIN);
   }
 }

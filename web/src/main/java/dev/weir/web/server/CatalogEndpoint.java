@@ -81,7 +81,9 @@ public class CatalogEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table) {
-    return tables.read(Callers.of(request), namespace, table);
+    return Callers.isReconciler(request)
+        ? tables.readWithoutVisit(Callers.of(request), namespace, table)
+        : tables.read(Callers.of(request), namespace, table);
   }
 
   /** Changes what is said of a table or view. */

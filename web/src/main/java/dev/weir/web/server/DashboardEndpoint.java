@@ -82,7 +82,9 @@ public class DashboardEndpoint {
   @Operation(operationId = "readDashboard", summary = "One dashboard; the visit is noted")
   public DashboardAnswer read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return dashboards.read(Callers.of(request), slug);
+    return Callers.isReconciler(request)
+        ? dashboards.readWithoutVisit(Callers.of(request), slug)
+        : dashboards.read(Callers.of(request), slug);
   }
 
   /** Checks and stores a dashboard, or says everything that is wrong and keeps the old one. */

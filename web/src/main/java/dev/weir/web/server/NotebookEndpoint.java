@@ -60,7 +60,9 @@ public class NotebookEndpoint {
   @Operation(operationId = "readNotebook", summary = "One notebook; the visit is noted")
   public NotebookAnswer read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return notebooks.read(Callers.of(request), slug);
+    return Callers.isReconciler(request)
+        ? notebooks.readWithoutVisit(Callers.of(request), slug)
+        : notebooks.read(Callers.of(request), slug);
   }
 
   /** The last time that a notebook ran by itself, with its results. */
