@@ -34,7 +34,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -45,7 +44,6 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -166,7 +164,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
             membership.replicas(),
             membership.founded(),
             workers(warehouse, seen));
-    seedSecrets(model, seen, context);
+    List<Secret> secrets = WarehouseSecrets.ensure(context.getClient(), model, seen);
     PartsTls tls = model.spec().tls();
     if (tls == null) {
       new CertificateSecrets(context.getClient(), model, seen).keep(clock.instant());
@@ -183,7 +181,8 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
     if (DiskChange.make(context.getClient(), WarehouseDisks.of(warehouse), seen)) {
       return UpdateControl.<Warehouse>noUpdate().rescheduleAfter(GROUP_CHANGES);
     }
-    List<HasMetadata> desired = WarehouseObjects.of(model);
+    List<HasMetadata> desired =
+        new SecretRestarts(names, secrets).annotate(WarehouseObjects.of(model), seen);
     Map<String, String> waiting = UpgradeOrder.waiting(names, desired, seen);
     Observed objects =
         applier.apply(
@@ -232,22 +231,6 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
         .filter(part -> part.name().equals(WarehouseNames.META))
         .mapToInt(PartStatus::replicas)
         .sum();
-  }
-
-  /** Makes what is missing. Of two who try at once, the second finds it there. */
-  private static void seedSecrets(WarehouseModel model, Observed seen, Context<Warehouse> context) {
-    for (WarehouseSecrets.Wanted wanted : WarehouseSecrets.wanted(model.warehouse())) {
-      if (seen.find(Secret.class, wanted.name()).isPresent()) {
-        continue;
-      }
-      try {
-        var unused = context.getClient().resource(WarehouseSecrets.fresh(model, wanted)).create();
-      } catch (KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-          throw e;
-        }
-      }
-    }
   }
 
   @Override

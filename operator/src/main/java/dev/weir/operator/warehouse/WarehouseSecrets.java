@@ -8,6 +8,12 @@ import dev.weir.operator.part.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -17,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Secrets that the operator makes for a Warehouse: once, and never written again, so that
@@ -87,9 +94,47 @@ final class WarehouseSecrets {
   /** What the parts show one another; empty before the Secret is made. */
   static Optional<PartToken> parts(WarehouseNames names, Observed seen) {
     return seen.find(Secret.class, names.partsSecret())
-        .map(secret -> secret.getData().get(TOKEN))
+        .map(Secret::getData)
+        .map(data -> data.get(TOKEN))
         .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8))
         .map(PartToken::of);
+  }
+
+  /** Creates the missing Secrets, fills the empty ones, and returns all of them as stored. */
+  static List<Secret> ensure(KubernetesClient client, WarehouseModel model, Observed seen) {
+    List<Secret> secrets = new ArrayList<>();
+    for (Wanted wanted : wanted(model.warehouse())) {
+      Secret live = seen.find(Secret.class, wanted.name()).orElse(null);
+      boolean filled = live != null && live.getData() != null && !live.getData().isEmpty();
+      secrets.add(filled ? live : write(client, fresh(model, wanted), live));
+    }
+    return secrets;
+  }
+
+  /**
+   * A Secret is empty when its metadata was applied just after the garbage collector deleted it
+   * along with a previous Warehouse of the same name.
+   */
+  private static Secret write(KubernetesClient client, Secret fresh, @Nullable Secret empty) {
+    try {
+      if (empty == null) {
+        return client.resource(fresh).create();
+      }
+      Map<String, Object> change =
+          Map.of(
+              "metadata",
+              Map.of("resourceVersion", empty.getMetadata().getResourceVersion()),
+              "stringData",
+              fresh.getStringData());
+      return client
+          .resource(empty)
+          .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(change));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        throw e;
+      }
+      return client.resource(fresh).require(); // the informer's cache lags
+    }
   }
 
   /** A new Secret with fresh randomness and the labels by which it is found again. */

@@ -2,7 +2,10 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.apply.Labels;
+import dev.weir.operator.part.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -44,18 +47,43 @@ public final class WarehouseWatch {
         InformerEventSourceConfiguration.from(Warehouse.class, context.getPrimaryResourceClass())
             .withNamespacesInheritedFromController()
             .withPrimaryToSecondaryMapper(toWarehouse)
-            .withSecondaryToPrimaryMapper(warehouse -> thatName(context, warehouse))
+            .withSecondaryToPrimaryMapper(
+                warehouse -> thatName(context, warehouse, warehouse.getMetadata().getName()))
             .withOnUpdateFilter(matters::test)
             .build(),
         context);
   }
 
+  /**
+   * Reconciles the resources that name a Warehouse when one of its Secrets changes. Requires the
+   * index that {@link #of} adds.
+   */
+  public static <P extends WeirResource<?, ?>> EventSource<Secret, P> ofSecrets(
+      EventSourceContext<P> context, Function<P, String> named) {
+    PrimaryToSecondaryMapper<P> toSecrets =
+        resource -> {
+          String namespace = resource.getMetadata().getNamespace();
+          return SecretRestarts.readAtStart(new WarehouseNames(namespace, named.apply(resource)))
+              .stream()
+              .map(secret -> new ResourceID(secret, namespace))
+              .collect(Collectors.toSet());
+        };
+    return new InformerEventSource<>(
+        InformerEventSourceConfiguration.from(Secret.class, context.getPrimaryResourceClass())
+            .withNamespacesInheritedFromController()
+            .withLabelSelector(Labels.watch(HasMetadata.getKind(Warehouse.class)))
+            .withPrimaryToSecondaryMapper(toSecrets)
+            .withSecondaryToPrimaryMapper(
+                secret -> thatName(context, secret, Labels.ownerOf(secret)))
+            .build(),
+        context);
+  }
+
   private static <P extends HasMetadata> Set<ResourceID> thatName(
-      EventSourceContext<P> context, Warehouse warehouse) {
+      EventSourceContext<P> context, HasMetadata changed, String warehouse) {
     return context
         .getPrimaryCache()
-        .byIndex(
-            INDEX, key(warehouse.getMetadata().getNamespace(), warehouse.getMetadata().getName()))
+        .byIndex(INDEX, key(changed.getMetadata().getNamespace(), warehouse))
         .stream()
         .map(ResourceID::fromResource)
         .collect(Collectors.toSet());

@@ -1,0 +1,145 @@
+package dev.weir.operator.warehouse;
+
+import dev.weir.operator.apply.Observed;
+import dev.weir.operator.part.WarehouseNames;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restarts the pods that hold a generated credential which has since been replaced.
+ *
+ * <p>A workload's own annotations record a fingerprint of each such Secret. Its pod template
+ * changes only when a recorded fingerprint does, so that adopting a workload without fingerprints
+ * restarts nothing. Certificates are not covered, because pods reload them. Neither are the
+ * database password and the administrator's token: they are also stored with the data, and a
+ * restart would not make a new value valid.
+ */
+public final class SecretRestarts {
+  /** Annotation of a pod template; a new value rolls the pods. */
+  public static final String REVISION = "weir.dev/secrets-revision";
+
+  /** Prefix of a workload's annotations; the Secret's name follows. */
+  private static final String FINGERPRINT = "secret.weir.dev/";
+
+  private static final int FINGERPRINT_BYTES = 8;
+
+  private final Map<String, String> fingerprints;
+
+  /**
+   * @param secrets the Warehouse's Secrets that exist now
+   */
+  public SecretRestarts(WarehouseNames names, Collection<Secret> secrets) {
+    Set<String> readAtStart = readAtStart(names);
+    this.fingerprints =
+        secrets.stream()
+            .filter(secret -> readAtStart.contains(secret.getMetadata().getName()))
+            .filter(secret -> secret.getData() != null && !secret.getData().isEmpty())
+            .collect(
+                Collectors.toMap(
+                    secret -> secret.getMetadata().getName(), SecretRestarts::fingerprint));
+  }
+
+  /** The generated Secrets that a pod reads only when it starts. */
+  static Set<String> readAtStart(WarehouseNames names) {
+    return Set.of(names.partsSecret(), names.storage(), names.redis());
+  }
+
+  /** Annotates the workloads among {@code desired} in place, and returns the same list. */
+  public List<HasMetadata> annotate(List<HasMetadata> desired, Observed seen) {
+    for (HasMetadata object : desired) {
+      Optional<? extends HasMetadata> live =
+          seen.find(object.getClass(), object.getMetadata().getName());
+      templateOf(object).ifPresent(template -> annotate(object, template, live.orElse(null)));
+    }
+    return desired;
+  }
+
+  private void annotate(
+      HasMetadata workload, PodTemplateSpec template, @Nullable HasMetadata live) {
+    Map<String, String> recorded = live == null ? Map.of() : annotations(live.getMetadata());
+    Map<String, String> current = new TreeMap<>();
+    boolean replaced = false;
+    for (String secret : secretsOf(template)) {
+      String before = recorded.get(FINGERPRINT + secret);
+      // A missing Secret keeps its fingerprint, against which its replacement is compared.
+      String now = fingerprints.getOrDefault(secret, before);
+      if (now != null) {
+        current.put(FINGERPRINT + secret, now);
+        replaced |= before != null && !before.equals(now);
+      }
+    }
+    add(workload.getMetadata(), current);
+    Optional<String> revision =
+        replaced
+            ? Optional.of(hash(current.toString()))
+            : Optional.ofNullable(live)
+                .flatMap(SecretRestarts::templateOf)
+                .map(old -> annotations(old.getMetadata()).get(REVISION));
+    revision.ifPresent(value -> add(template.getMetadata(), Map.of(REVISION, value)));
+  }
+
+  private static Optional<PodTemplateSpec> templateOf(HasMetadata object) {
+    return switch (object) {
+      case Deployment deployment -> Optional.of(deployment.getSpec().getTemplate());
+      case StatefulSet set -> Optional.of(set.getSpec().getTemplate());
+      default -> Optional.empty();
+    };
+  }
+
+  private static Set<String> secretsOf(PodTemplateSpec template) {
+    Stream<String> mounted =
+        template.getSpec().getVolumes().stream()
+            .filter(volume -> volume.getSecret() != null)
+            .map(volume -> volume.getSecret().getSecretName());
+    Stream<String> inVariables =
+        template.getSpec().getContainers().stream()
+            .flatMap(container -> container.getEnv().stream())
+            .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
+            .flatMap(source -> Stream.ofNullable(source.getSecretKeyRef()))
+            .map(key -> key.getName());
+    return Stream.concat(mounted, inVariables).collect(Collectors.toSet());
+  }
+
+  private static Map<String, String> annotations(ObjectMeta metadata) {
+    return Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
+  }
+
+  private static void add(ObjectMeta metadata, Map<String, String> added) {
+    Map<String, String> all = new TreeMap<>(annotations(metadata));
+    all.putAll(added);
+    metadata.setAnnotations(all);
+  }
+
+  /** The uid is a salt: only readers of the Secret can test a guess against the fingerprint. */
+  private static String fingerprint(Secret secret) {
+    return hash(secret.getMetadata().getUid() + new TreeMap<>(secret.getData()));
+  }
+
+  private static String hash(String text) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+}
