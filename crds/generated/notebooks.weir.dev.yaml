@@ -28,6 +28,14 @@ spec:
       name: Last Run
       priority: 0
       type: date
+    - jsonPath: .status.lastRunState
+      name: Result
+      priority: 0
+      type: string
+    - jsonPath: .status.lastError
+      name: Error
+      priority: 1
+      type: string
     - jsonPath: .status.nextRunTime
       name: Next Run
       priority: 0

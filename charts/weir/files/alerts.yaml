@@ -28,6 +28,15 @@ groups:
           description: >-
             Changes take effect late. The operator may lack processor time, or the API server be slow: compare
             weir_operator_reconcile_seconds with its usual values.
+      - alert: WeirScheduledRunFails
+        expr: max by (kind, resource_namespace, name) (weir_operator_last_run_failed) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last run of {{ $labels.kind }} {{ $labels.name }} failed."
+          description: >-
+            The alert ends with the next successful run. The cause is in status.lastError:
+            kubectl -n {{ $labels.resource_namespace }} describe {{ $labels.kind }}.weir.dev {{ $labels.name }}
   - name: weir-queries
     rules:
       - alert: WeirQueriesHaveNoNode

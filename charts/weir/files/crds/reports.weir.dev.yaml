@@ -24,6 +24,14 @@ spec:
       name: Last run
       priority: 0
       type: date
+    - jsonPath: .status.lastRunState
+      name: Result
+      priority: 0
+      type: string
+    - jsonPath: .status.lastError
+      name: Error
+      priority: 1
+      type: string
     - jsonPath: .status.nextRunTime
       name: Next run
       priority: 1
@@ -341,6 +349,9 @@ spec:
                 type: array
               lastError:
                 description: The last failure.
+                type: string
+              lastRunState:
+                description: 'How that run ended: `Succeeded` or `Failed`.'
                 type: string
               lastRunTime:
                 description: When it last ran, as RFC 3339.

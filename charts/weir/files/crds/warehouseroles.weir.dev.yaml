@@ -28,6 +28,10 @@ spec:
       name: Grants
       priority: 0
       type: integer
+    - jsonPath: .spec.description
+      name: Description
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       priority: 0
@@ -49,7 +53,7 @@ spec:
           spec:
             properties:
               description:
-                description: What it is for.
+                description: What it is for; shown by `kubectl get -o wide`.
                 maxLength: 10000
                 type: string
               grants:

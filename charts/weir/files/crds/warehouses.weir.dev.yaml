@@ -1410,6 +1410,27 @@ spec:
                   - type
                   type: object
                 type: array
+              disabledComponents:
+                description: Optional components that are off, and the features that
+                  this disables.
+                items:
+                  properties:
+                    disables:
+                      description: The features that are unavailable without it.
+                      type: string
+                    enableWith:
+                      description: The field or environment variable that enables
+                        it.
+                      type: string
+                    name:
+                      description: '`redis`, `worker`, `search`, `mail` or `ingress`.'
+                      type: string
+                  required:
+                  - disables
+                  - enableWith
+                  - name
+                  type: object
+                type: array
               flightSqlUrl:
                 description: Where JDBC and ADBC connect.
                 type: string

@@ -5,6 +5,7 @@ export interface AppliedResource {
   namespace: string;
   name: string;
   outcome: Outcome;
+  warnings: string[];
 }
 
 export interface AppliedResources {
@@ -715,6 +716,7 @@ export interface Report {
       type: string;
     }[];
     lastError?: string;
+    lastRunState?: string;
     lastRunTime?: string;
     nextRunTime?: string;
     observedGeneration?: number;

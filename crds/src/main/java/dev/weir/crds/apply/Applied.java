@@ -2,6 +2,7 @@ package dev.weir.crds.apply;
 
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.ConditionType;
+import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 
 /**
@@ -19,5 +20,10 @@ public record Applied(WeirStatus status, boolean retry) {
             condition ->
                 condition.type().equals(ConditionType.READY.text())
                     && condition.reason().equals(reason.text()));
+  }
+
+  /** Whether the {@code Ready} condition is true. */
+  public boolean isReady() {
+    return Conditions.isTrue(status.conditions(), ConditionType.READY);
   }
 }

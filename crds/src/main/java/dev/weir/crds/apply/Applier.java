@@ -9,6 +9,7 @@ import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
 import dev.weir.crds.validation.ResourceValidator;
+import dev.weir.crds.validation.UnimplementedField;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +38,8 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     return attempt(resource, lookup, now, wanted -> kind.check(api, wanted));
   }
 
-  private Applied attempt(
-      R resource, ResourceLookup lookup, Instant now, Function<R, Outcome<T>> act) {
+  /** Runs the pipeline with {@code act} as its apply step. */
+  Applied attempt(R resource, ResourceLookup lookup, Instant now, Function<R, Outcome<T>> act) {
     Conditions conditions = conditions(resource, now);
     Applied refused = refusal(resource, conditions);
     if (refused != null) {
@@ -78,7 +79,9 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   private @Nullable Applied refusal(R resource, Conditions conditions) {
     List<Problem> problems = ResourceValidator.validate(resource);
     if (problems.isEmpty()) {
-      return null;
+      return UnimplementedField.blocking(resource)
+          .map(message -> unimplemented(resource, conditions, message))
+          .orElse(null);
     }
     String text = Problems.text(problems);
     conditions
@@ -94,6 +97,16 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
         false);
   }
 
+  private Applied unimplemented(R resource, Conditions conditions, String message) {
+    conditions
+        .holds(ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource))
+        .fails(ConditionType.READY, Reason.NOT_YET_SUPPORTED, message);
+    Long generation = resource.getMetadata().getGeneration();
+    return new Applied(
+        kind.status(resource, resource.getStatus(), conditions.toList(), generation, message),
+        false);
+  }
+
   private Applied act(Function<R, Outcome<T>> act, R resource, Conditions conditions) {
     T before = resource.getStatus();
     Long generation = resource.getMetadata().getGeneration();
@@ -103,7 +116,8 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       if (Failures.refuses(outcome.reason())) {
         conditions.fails(ConditionType.ACCEPTED, outcome.reason(), outcome.message());
       } else {
-        conditions.holds(ConditionType.ACCEPTED, Reason.VALID, VALID);
+        conditions.holds(
+            ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource));
       }
       if (ready == null) {
         conditions.unknown(ConditionType.READY, outcome.reason(), outcome.message());
@@ -112,7 +126,12 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       } else {
         conditions.fails(ConditionType.READY, outcome.reason(), outcome.message());
       }
-      T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, null);
+      LastRun run = outcome.lastRun();
+      if (run != null) {
+        run.addTo(conditions, outcome.message());
+      }
+      String error = run == null ? null : run.error();
+      T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, error);
       return new Applied(status, false);
     } catch (WeirException e) {
       Reason reason = Failures.reason(e.code());

@@ -3,7 +3,6 @@ package dev.weir.crds.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.crds.condition.Condition;
-import dev.weir.crds.condition.Reason;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionSpec;
 import dev.weir.crds.connection.ConnectionStatus;
@@ -24,10 +23,6 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
 
   @Override
   public Outcome<ConnectionStatus> apply(WeirApi api, Connection resource) {
-    String unsupported = unsupported(resource.getSpec());
-    if (unsupported != null) {
-      return notYet(unsupported);
-    }
     String name = name(resource);
     ConnectionStatus before = resource.getStatus();
     if (before != null && before.catalogName() != null && !before.catalogName().equals(name)) {
@@ -45,25 +40,6 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
     return Outcome.asSpecified(
         new ConnectionStatus(List.of(), null, name, server, tables, null, null),
         server + " with " + tables + (tables == 1 ? " table" : " tables"));
-  }
-
-  @Override
-  public Outcome<ConnectionStatus> check(WeirApi api, Connection resource) {
-    String unsupported = unsupported(resource.getSpec());
-    return unsupported == null ? ContentKind.super.check(api, resource) : notYet(unsupported);
-  }
-
-  private static Outcome<ConnectionStatus> notYet(String unsupported) {
-    return new Outcome<>(null, false, Reason.NOT_YET_SUPPORTED, unsupported);
-  }
-
-  private static @Nullable String unsupported(ConnectionSpec spec) {
-    if (typeText(spec.type()) == null) {
-      return "this version of Weir connects to PostgreSQL, MySQL, MariaDB and Trino";
-    }
-    return spec.readOnly()
-        ? null
-        : "this version of Weir only reads over connections; leave readOnly out";
   }
 
   /** As the warehouse calls it; null when it does not know the type. */

@@ -85,6 +85,11 @@ public final class ContentAppliers {
     };
   }
 
+  /** The status of a ready table with its current row, byte and file counts. Writes nothing. */
+  public Applied count(Table table, Instant now) {
+    return TABLES.attempt(table, lookup, now, applied -> TableKind.count(api, applied));
+  }
+
   /**
    * The status of a resource whose warehouse is not there or cannot be spoken to yet.
    *

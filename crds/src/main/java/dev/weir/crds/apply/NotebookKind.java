@@ -21,16 +21,17 @@ final class NotebookKind implements ContentKind<Notebook, NotebookStatus> {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     int cells = resource.getSpec().cells().size();
     return Outcome.asSpecified(
-        new NotebookStatus(
-            List.of(),
-            null,
-            cells,
-            status.path("url").asText(null),
-            status.path("lastRunTime").asText(null),
-            status.path("lastRunState").asText(null),
-            status.path("nextRunTime").asText(null),
-            null),
-        cells + " cells");
+            new NotebookStatus(
+                List.of(),
+                null,
+                cells,
+                status.path("url").asText(null),
+                status.path("lastRunTime").asText(null),
+                status.path("lastRunState").asText(null),
+                status.path("nextRunTime").asText(null),
+                null),
+            cells + " cells")
+        .with(LastRun.of(status, resource.getSpec().runsAutomatically()));
   }
 
   @Override

@@ -20,17 +20,19 @@ final class ReportKind implements ContentKind<Report, ReportStatus> {
   public Outcome<ReportStatus> apply(WeirApi api, Report resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     return Outcome.asSpecified(
-        new ReportStatus(
-            List.of(),
-            null,
-            text(status, "lastRunTime"),
-            text(status, "nextRunTime"),
-            null,
-            null,
-            null),
-        resource.getSpec().suspend()
-            ? "suspended: nothing is sent"
-            : recipients(resource.getSpec().recipients().size()));
+            new ReportStatus(
+                List.of(),
+                null,
+                text(status, "lastRunTime"),
+                text(status, "lastRunState"),
+                text(status, "nextRunTime"),
+                status.hasNonNull("alerting") ? status.path("alerting").asBoolean() : null,
+                status.hasNonNull("sent") ? status.path("sent").asLong() : null,
+                null),
+            resource.getSpec().suspend()
+                ? "suspended: nothing is sent"
+                : recipients(resource.getSpec().recipients().size()))
+        .with(LastRun.of(status, !resource.getSpec().suspend()));
   }
 
   @Override
@@ -58,6 +60,7 @@ final class ReportKind implements ContentKind<Report, ReportStatus> {
         conditions,
         generation,
         facts == null ? null : facts.lastRunTime(),
+        facts == null ? null : facts.lastRunState(),
         facts == null ? null : facts.nextRunTime(),
         facts == null ? null : facts.alerting(),
         facts == null ? null : facts.sent(),

@@ -45,7 +45,7 @@ final class TableKind implements ContentKind<Table, TableStatus> {
     TableStatus facts = facts(resource, now);
     int toLoad = TableLoads.pending(resource.getSpec(), facts).size();
     return toLoad == 0
-        ? Outcome.asSpecified(facts, facts.rows() + (facts.rows() == 1 ? " row" : " rows"))
+        ? counted(facts)
         : new Outcome<>(facts, null, Reason.LOADING, toLoad + " files are to be loaded");
   }
 
@@ -56,6 +56,15 @@ final class TableKind implements ContentKind<Table, TableStatus> {
     return plan.problems().isEmpty()
         ? ContentKind.super.check(api, resource)
         : refused(resource, stored, plan);
+  }
+
+  /** The current counts of a table that was applied; changes nothing. */
+  static Outcome<TableStatus> count(WeirApi api, Table resource) {
+    return counted(facts(resource, api.get(path(resource))));
+  }
+
+  private static Outcome<TableStatus> counted(TableStatus facts) {
+    return Outcome.asSpecified(facts, facts.rows() + (facts.rows() == 1 ? " row" : " rows"));
   }
 
   private static String path(Table resource) {

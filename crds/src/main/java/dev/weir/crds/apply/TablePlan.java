@@ -3,8 +3,6 @@ package dev.weir.crds.apply;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.table.Column;
 import dev.weir.crds.table.PartitionTransform;
@@ -33,11 +31,8 @@ record TablePlan(List<String> statements, List<String> problems) {
 
   /**
    * @param stored the table's description of the catalog; null when there is none
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for what no version can do yet
    */
   static TablePlan of(Table table, @Nullable JsonNode stored) {
-    TableSpec spec = table.getSpec();
-    refuseUnsupported(spec);
     Optional<String> moved = moved(table);
     if (moved.isPresent()) {
       return new TablePlan(List.of(), List.of(moved.get()));
@@ -78,25 +73,6 @@ record TablePlan(List<String> statements, List<String> problems) {
   static String name(Table table) {
     String name = table.getSpec().tableName();
     return name == null ? table.getMetadata().getName() : name;
-  }
-
-  private static void refuseUnsupported(TableSpec spec) {
-    if (spec.retention().rows() != null) {
-      throw notYet("spec.retention.rows: rows are not deleted by age yet", "leave it out");
-    }
-    spec.columns().stream()
-        .filter(column -> column.initial() != null)
-        .findFirst()
-        .ifPresent(
-            column -> {
-              throw notYet(
-                  "column " + column.name() + ": columns cannot have a default yet",
-                  "leave it out");
-            });
-  }
-
-  private static WeirException notYet(String message, String hint) {
-    return new WeirException(ErrorCode.STATEMENT_NOT_SUPPORTED, message, hint);
   }
 
   private static TablePlan create(Table table) {

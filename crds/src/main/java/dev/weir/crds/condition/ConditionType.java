@@ -10,7 +10,7 @@ public enum ConditionType {
   RESOLVED_REFS("ResolvedRefs"),
   /** Something is being changed. kstatus waits while it is true. */
   RECONCILING("Reconciling"),
-  /** Parts are there and serve, yet fewer than asked for. */
+  /** The resource works only in part: replicas are missing, or its last run failed. */
   DEGRADED("Degraded"),
   /** The cluster has no nodes because nobody asked, and wakes with the next query. */
   SUSPENDED("Suspended");

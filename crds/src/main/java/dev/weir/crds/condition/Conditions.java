@@ -31,6 +31,14 @@ public final class Conditions {
     this.now = now.truncatedTo(ChronoUnit.SECONDS);
   }
 
+  /** Whether {@code conditions} has one of that type whose status is {@code True}. */
+  public static boolean isTrue(List<Condition> conditions, ConditionType type) {
+    return conditions.stream()
+        .anyMatch(
+            condition ->
+                condition.type().equals(type.text()) && condition.status().equals(Condition.TRUE));
+  }
+
   /** It is so. */
   public Conditions holds(ConditionType type, Reason reason, String message) {
     return put(type, Condition.TRUE, reason, message);

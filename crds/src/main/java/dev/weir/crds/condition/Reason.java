@@ -50,6 +50,8 @@ public enum Reason {
   SECRET_NOT_FOUND("SecretNotFound"),
   /** The object store, database or another service outside cannot be reached. */
   DEPENDENCY_UNREACHABLE("DependencyUnreachable"),
+  /** The last run of a report or a scheduled notebook failed. */
+  RUN_FAILED("RunFailed"),
   /** The object is being deleted. */
   DELETING("Deleting");
 

@@ -17,6 +17,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Title", jsonPath = ".spec.title", type = Type.STRING)
 @AdditionalPrinterColumn(name = "Cells", jsonPath = ".status.cells", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Last Run", jsonPath = ".status.lastRunTime", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Result", jsonPath = ".status.lastRunState", type = Type.STRING)
+@AdditionalPrinterColumn(
+    name = "Error",
+    jsonPath = ".status.lastError",
+    type = Type.STRING,
+    priority = 1)
 @AdditionalPrinterColumn(name = "Next Run", jsonPath = ".status.nextRunTime", type = Type.STRING)
 @AdditionalPrinterColumn(
     name = "Ready",

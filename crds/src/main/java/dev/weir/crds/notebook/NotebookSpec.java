@@ -64,4 +64,9 @@ public record NotebookSpec(
     grants = Copies.of(grants);
     cells = Copies.of(cells);
   }
+
+  /** Whether a schedule or a change of a table starts it. */
+  public boolean runsAutomatically() {
+    return schedule != null || !after.isEmpty();
+  }
 }

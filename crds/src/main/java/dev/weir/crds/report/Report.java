@@ -18,6 +18,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Categories("weir")
 @AdditionalPrinterColumn(name = "Schedule", jsonPath = ".spec.schedule.cron", type = Type.STRING)
 @AdditionalPrinterColumn(name = "Last run", jsonPath = ".status.lastRunTime", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Result", jsonPath = ".status.lastRunState", type = Type.STRING)
+@AdditionalPrinterColumn(
+    name = "Error",
+    jsonPath = ".status.lastError",
+    type = Type.STRING,
+    priority = 1)
 @AdditionalPrinterColumn(
     name = "Next run",
     jsonPath = ".status.nextRunTime",

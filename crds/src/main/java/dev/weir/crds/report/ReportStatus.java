@@ -15,6 +15,8 @@ public record ReportStatus(
     @JsonPropertyDescription("The generation that this status is about.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("When it last ran, as RFC 3339.") @Nullable String lastRunTime,
+    @JsonPropertyDescription("How that run ended: `Succeeded` or `Failed`.")
+        @Nullable String lastRunState,
     @JsonPropertyDescription("When it runs next, as RFC 3339.") @Nullable String nextRunTime,
     @JsonPropertyDescription("Whether its condition held at the last run.")
         @Nullable Boolean alerting,

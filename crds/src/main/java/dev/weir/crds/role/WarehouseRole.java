@@ -18,6 +18,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Members", jsonPath = ".status.members", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Grants", jsonPath = ".status.grants", type = Type.INTEGER)
 @AdditionalPrinterColumn(
+    name = "Description",
+    jsonPath = ".spec.description",
+    type = Type.STRING,
+    priority = 1)
+@AdditionalPrinterColumn(
     name = "Ready",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].status",
     type = Type.STRING)

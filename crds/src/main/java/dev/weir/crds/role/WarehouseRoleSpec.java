@@ -28,7 +28,8 @@ public record WarehouseRoleSpec(
         @JsonPropertyDescription(
             "How the warehouse names it; the name of the resource when absent.")
         @Nullable String roleName,
-    @Size(max = 10000) @JsonPropertyDescription("What it is for.") @Nullable String description,
+    @Size(max = 10000) @JsonPropertyDescription("What it is for; shown by `kubectl get -o wide`.")
+        @Nullable String description,
     @Size(max = 10000) @JsonPropertyDescription("Principals that have it, by name.")
         List<@Size(min = 1, max = 320) String> members,
     @Size(max = 200) @JsonPropertyDescription("What they may do.") List<RoleGrant> grants) {

@@ -23,37 +23,15 @@ public record WarehouseStatus(
     @JsonPropertyDescription("Compressed bytes of their data files.") @Nullable Long bytes,
     @JsonPropertyDescription("The last failure.") @Nullable String lastError,
     @JsonPropertyDescription("The group of the catalog exists, so that no pod founds another one.")
-        @Nullable Boolean metaFounded)
+        @Nullable Boolean metaFounded,
+    @JsonPropertyDescription(
+            "Optional components that are off, and the features that this disables.")
+        List<DisabledComponent> disabledComponents)
     implements WeirStatus {
 
   public WarehouseStatus {
     conditions = Copies.of(conditions);
     parts = Copies.of(parts);
-  }
-
-  /** Of a warehouse whose catalog is founded without anybody's help, as on a laptop. */
-  public WarehouseStatus(
-      List<Condition> conditions,
-      @Nullable Long observedGeneration,
-      @Nullable String version,
-      @Nullable String url,
-      @Nullable String flightSqlUrl,
-      @Nullable String catalogUrl,
-      List<PartStatus> parts,
-      @Nullable Integer tables,
-      @Nullable Long bytes,
-      @Nullable String lastError) {
-    this(
-        conditions,
-        observedGeneration,
-        version,
-        url,
-        flightSqlUrl,
-        catalogUrl,
-        parts,
-        tables,
-        bytes,
-        lastError,
-        null);
+    disabledComponents = Copies.of(disabledComponents);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.crds.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.ApiGroup;
@@ -16,6 +17,7 @@ import dev.weir.crds.dashboard.DashboardStatus;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookStatus;
+import dev.weir.crds.report.ReportStatus;
 import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.role.WarehouseRoleStatus;
 import dev.weir.crds.table.Table;
@@ -115,6 +117,63 @@ class ContentAppliersTest {
     assertThat(second).isEqualTo(first);
     assertThat(first.retry()).isFalse();
     assertThat(first.status().observedGeneration()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, RunFailed, True", "true, AsSpecified, False"})
+  void shouldShowTheFailedRunOfAReportUnlessItIsSuspended(
+      boolean suspended, String reason, String degraded) {
+    // Given
+    WeirResource<?, ?> report =
+        ResourceParser.parse(
+                "report",
+                """
+                apiVersion: weir.dev/v1alpha1
+                kind: Report
+                metadata: {name: daily, annotations: {%s: resource}}
+                spec:
+                  warehouseRef: {name: local}
+                  title: Daily
+                  suspend: %s
+                  schedule: {cron: '0 7 * * *'}
+                  content: {sql: SELECT 1}
+                  format: Csv
+                  recipients: [{bucket: {prefix: daily}}]
+                """
+                    .formatted(ApiGroup.MANAGED_BY, suspended))
+            .getFirst()
+            .resource();
+    ObjectNode stored = ResourceWriter.toTree(report);
+    stored
+        .putObject("status")
+        .put("lastRunTime", NOW.toString())
+        .put("lastRunState", "Failed")
+        .put("sent", 0)
+        .put("lastError", "no mail server");
+    server.set("/api/v1/reports/daily", "{\"resource\":" + stored + "}");
+
+    // When
+    Applied applied = appliers.apply(report, NOW);
+
+    // Then
+    assertReady(applied, "True", reason);
+    assertThat(condition(applied, "Degraded").status()).isEqualTo(degraded);
+    ReportStatus status = (ReportStatus) applied.status();
+    assertThat(status.lastError()).isEqualTo(suspended ? null : "no mail server");
+    assertThat(status.lastRunState()).isEqualTo("Failed");
+    assertThat(status.sent()).isZero();
+  }
+
+  @Test
+  void shouldCountTheRowsOfATableWithoutAWrite() throws IOException {
+    Table table = (Table) add("flights/table.yaml").getFirst().resource();
+    String path = "/api/v1/catalog/default/" + table.getMetadata().getName();
+    server.set(path, "{\"rows\": 42}");
+
+    Applied applied = appliers.count(table, NOW);
+
+    assertThat(condition(applied, "Ready").message()).isEqualTo("42 rows");
+    assertThat(server.takeCalls()).containsExactly("GET " + path);
   }
 
   @Test
@@ -348,7 +407,8 @@ class ContentAppliersTest {
     resources.put(Kind.WAREHOUSE + "/local", warehouse);
     warehouse.getMetadata().setGeneration(2L);
     warehouse.setStatus(
-        new WarehouseStatus(List.of(), 1L, null, null, null, null, List.of(), null, null, null));
+        new WarehouseStatus(
+            List.of(), 1L, null, null, null, null, List.of(), null, null, null, null, List.of()));
     Applied lagging = appliers.apply(dashboard, NOW);
 
     // Then

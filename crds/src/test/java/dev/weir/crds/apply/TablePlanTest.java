@@ -2,13 +2,10 @@ package dev.weir.crds.apply;
 
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
 import dev.weir.crds.yaml.ResourceParser;
@@ -208,16 +205,6 @@ class TablePlanTest {
         .anyMatch(problem -> problem.startsWith("the primary key is (other)"))
         .anyMatch(problem -> problem.startsWith("the sort order is (amount ASC, id ASC)"))
         .hasSize(5);
-  }
-
-  @Test
-  void shouldRefuseWhatNoVersionCanDoYet() {
-    String yaml =
-        BASE.replaceFirst("retention: .*", "retention: { rows: { column: id, days: 1 } }");
-    assertThatThrownBy(() -> TablePlan.of(table(yaml), null))
-        .isInstanceOfSatisfying(
-            WeirException.class,
-            e -> assertThat(e.code()).isEqualTo(ErrorCode.STATEMENT_NOT_SUPPORTED));
   }
 
   @Test

@@ -44,6 +44,9 @@ final class ApplyCommand implements Callable<Integer> {
             client.put(
                 "/api/v1/resources?source=" + source, "application/yaml", Files.readString(file));
         for (JsonNode item : applied.path("items")) {
+          for (JsonNode warning : item.path("warnings")) {
+            System.err.println("Warning: " + warning.asText());
+          }
           if (verbose) {
             System.out.printf(
                 "%s/%s %s%n",

@@ -14,6 +14,7 @@ import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.table.Table;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -64,6 +65,16 @@ public final class LaptopReconciler implements ResourceReconciler {
               s -> interim.accept(JSON.valueToTree(s)));
     }
     return new Result(JSON.valueToTree(applied.status()), applied.retry());
+  }
+
+  @Override
+  public Optional<JsonNode> refresh(StoredResource resource) {
+    if (!(typed(resource) instanceof Table table)) {
+      return Optional.empty();
+    }
+    return Optional.of(appliers.count(table, Instant.now()))
+        .filter(Applied::isReady)
+        .map(applied -> JSON.valueToTree(applied.status()));
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
@@ -109,6 +110,8 @@ public final class LaptopResources implements AutoCloseable {
         present.add(applied.key());
         if (applied.outcome() != ResourceStore.Outcome.unchanged) {
           LOG.info("{} {} from {}", applied.key(), applied.outcome(), source);
+          UnimplementedField.warnings(parsed.resource())
+              .forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
         }
       }
       deleteAllFrom(source, present);

@@ -27,6 +27,9 @@ public final class ReconcileLoop implements AutoCloseable {
   /** The first queries after a restart go before a look at what was true when it ended. */
   private static final long LOOK_AGAIN_MILLIS = 5_000;
 
+  /** How often the statuses of ready resources, such as row counts, are refreshed. */
+  private static final long REFRESH_MILLIS = 30_000;
+
   private final ResourceStore store;
   private final ResourceReconciler reconciler;
   private final TreeSet<ResourceKey> waiting =
@@ -54,6 +57,24 @@ public final class ReconcileLoop implements AutoCloseable {
     }
     synchronized (waiting) {
       started = true;
+    }
+    var unused =
+        worker.scheduleWithFixedDelay(
+            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Refreshes the status of every ready resource. */
+  void refresh() {
+    for (StoredResource resource : store.list()) {
+      try {
+        if (resource.phase() == StoredResource.Phase.Ready) {
+          reconciler
+              .refresh(resource)
+              .ifPresent(status -> store.putStatus(resource.key(), resource.generation(), status));
+        }
+      } catch (RuntimeException e) {
+        LOG.warn("cannot refresh {}", resource.key(), e);
+      }
     }
   }
 

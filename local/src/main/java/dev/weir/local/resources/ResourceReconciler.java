@@ -1,6 +1,7 @@
 package dev.weir.local.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Makes one stored resource true. Called by one thread at a time. */
@@ -14,6 +15,13 @@ public interface ResourceReconciler {
    * @return the status afterwards, its {@code Ready} condition about this generation
    */
   Result reconcile(StoredResource resource, Consumer<JsonNode> interim);
+
+  /**
+   * The current status of a ready resource, found without a write; empty to keep the stored one.
+   */
+  default Optional<JsonNode> refresh(StoredResource resource) {
+    return Optional.empty();
+  }
 
   /**
    * Undoes what the resource made, as far as its deletion policy says.

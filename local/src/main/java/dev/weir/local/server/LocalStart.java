@@ -3,6 +3,7 @@ package dev.weir.local.server;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.apply.TableFiller;
 import dev.weir.crds.apply.WeirApi;
+import dev.weir.crds.warehouse.OptionalComponent;
 import dev.weir.local.config.Role;
 import dev.weir.local.config.ServerConfig;
 import dev.weir.local.config.ServerSettings;
@@ -28,7 +29,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -123,9 +126,29 @@ public class LocalStart {
         new TableFiller(new SourceFiles(new NpmFiles(NpmFiles.defaultCache())), api);
     ProcessResources process =
         new ProcessResources(
-            store, node.meta(), version, base.toString(), "grpc://127.0.0.1:" + node.flightPort());
+            store,
+            node.meta(),
+            version,
+            base.toString(),
+            "grpc://127.0.0.1:" + node.flightPort(),
+            enabled(settings));
     return new LaptopResources(
         store, new LaptopReconciler(api, store, filler, process), watched(settings.config()));
+  }
+
+  private static Set<OptionalComponent> enabled(ServerSettings settings) {
+    Set<OptionalComponent> enabled = EnumSet.noneOf(OptionalComponent.class);
+    if (settings.redis() != null) {
+      enabled.add(OptionalComponent.REDIS);
+    }
+    if (settings.search() != null) {
+      enabled.add(OptionalComponent.SEARCH);
+    }
+    if (settings.config().mail().server().isPresent()
+        && settings.config().mail().from().isPresent()) {
+      enabled.add(OptionalComponent.MAIL);
+    }
+    return enabled;
   }
 
   static void stop(@Disposes LaptopResources resources) {

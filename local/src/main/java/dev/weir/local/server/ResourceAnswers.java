@@ -21,9 +21,14 @@ public final class ResourceAnswers {
    * @param namespace {@code default} where the text named none
    * @param name unique in kind and namespace
    * @param outcome what was done
+   * @param warnings one for each field of the resource that this version does not implement
    */
   public record AppliedResource(
-      String kind, String namespace, String name, ResourceStore.Outcome outcome) {}
+      String kind,
+      String namespace,
+      String name,
+      ResourceStore.Outcome outcome,
+      List<String> warnings) {}
 
   /**
    * @param items by kind, namespace and name

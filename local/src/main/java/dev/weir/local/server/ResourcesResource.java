@@ -5,6 +5,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.kind.Kind;
+import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
@@ -85,7 +86,13 @@ public final class ResourcesResource {
     for (ParsedResource one : parsed) {
       LaptopResources.Applied applied = resources.apply(one.resource(), source);
       ResourceKey key = applied.key();
-      items.add(new AppliedResource(key.kind(), key.namespace(), key.name(), applied.outcome()));
+      items.add(
+          new AppliedResource(
+              key.kind(),
+              key.namespace(),
+              key.name(),
+              applied.outcome(),
+              UnimplementedField.warnings(one.resource())));
     }
     return new AppliedResources(items);
   }

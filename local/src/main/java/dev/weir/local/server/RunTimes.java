@@ -1,8 +1,7 @@
 package dev.weir.local.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.query.Caller;
+import dev.weir.local.resources.CurrentRun;
 import dev.weir.local.resources.StoredResource;
 import dev.weir.web.content.Slug;
 import dev.weir.web.notebook.NotebookService;
@@ -30,27 +29,9 @@ public class RunTimes {
         || resource.phase() != StoredResource.Phase.Ready) {
       return resource;
     }
-    ObjectNode document = resource.document().deepCopy();
     Slug slug = new Slug(resource.key().namespace(), resource.key().name());
-    if (report) {
-      reports.addRuns(caller, slug, document);
-    } else {
-      notebooks.addRuns(caller, slug, document);
-    }
-    StoredResource current = new StoredResource(document, resource.source());
-    if (current.ready() instanceof ObjectNode ready) {
-      ready.put("message", ready.path("message").asText() + text(document.path("status")));
-    }
-    return current;
-  }
-
-  private static String text(JsonNode status) {
-    String last = status.path("lastRunTime").asText("");
-    String next = status.path("nextRunTime").asText("");
-    boolean failed =
-        status.path("lastRunState").asText().equals("Failed")
-            || (!last.isEmpty() && status.has("lastError"));
-    return (last.isEmpty() ? "" : "; last run " + last + (failed ? " failed" : ""))
-        + (next.isEmpty() ? "" : "; next run " + next);
+    return report
+        ? CurrentRun.in(resource, document -> reports.addRuns(caller, slug, document))
+        : CurrentRun.in(resource, document -> notebooks.addRuns(caller, slug, document));
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -47,6 +48,21 @@ class ReconcileLoopTest {
     assertThat(store.find(KEY).orElseThrow().phase()).isEqualTo(StoredResource.Phase.Pending);
   }
 
+  @Test
+  void shouldRefreshOnlyReadyResources() {
+    ResourceStore store = new ResourceStore(folder);
+    store.put(table(), null);
+    try (ReconcileLoop loop = new ReconcileLoop(store, new TestingReconciler())) {
+      store.putStatus(KEY, 1, status("False"));
+      loop.refresh();
+      assertThat(store.find(KEY).orElseThrow().document().path("status").has("rows")).isFalse();
+
+      store.putStatus(KEY, 1, status("True"));
+      loop.refresh();
+      assertThat(store.find(KEY).orElseThrow().document().at("/status/rows").asInt()).isEqualTo(42);
+    }
+  }
+
   /** Fails as soon as it is interrupted, as a call of a server does that is closed. */
   private static final class TestingReconciler implements ResourceReconciler {
     private final CountDownLatch begun = new CountDownLatch(1);
@@ -61,6 +77,11 @@ class ReconcileLoopTest {
         ended.countDown();
       }
       return new Result(status("False"), true);
+    }
+
+    @Override
+    public Optional<JsonNode> refresh(StoredResource resource) {
+      return Optional.of(status("True").put("rows", 42));
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.weir.storage.folder.FolderObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,8 @@ class StandaloneSettingsIT {
             objects);
     meta = MetaServiceGrpc.newBlockingStub(node.inProcessChannel());
     store = new ResourceStore(folder.resolve("resources"));
-    process = new ProcessResources(store, meta, "test", "http://127.0.0.1", "grpc://127.0.0.1");
+    process =
+        new ProcessResources(store, meta, "test", "http://127.0.0.1", "grpc://127.0.0.1", Set.of());
   }
 
   @AfterEach

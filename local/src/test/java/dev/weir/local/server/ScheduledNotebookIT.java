@@ -81,7 +81,12 @@ class ScheduledNotebookIT {
     assertThat(notebook.path("lastRunState").asText()).isEqualTo("Failed");
     assertThat(notebook.path("lastError").asText()).contains("Cell \"broken\"", "nothing");
     assertThat(admin.get("/api/v1/resources/notebook").body())
-        .containsPattern("3 cells; last run [^ ]+Z failed; next run ");
+        .containsPattern("3 cells; last run [^ ]+Z failed; next run [^ ]+; error: Cell")
+        .contains("RunFailed");
+    assertThat(notebook.path("conditions"))
+        .filteredOn(condition -> condition.path("type").asText().equals("Degraded"))
+        .map(condition -> condition.path("status").asText())
+        .containsExactly("True");
 
     // and its results are kept with what they were read from, for those who may read it
     JsonNode run = TestingApi.json(admin.get("/api/v1/notebooks/watcher/run"));

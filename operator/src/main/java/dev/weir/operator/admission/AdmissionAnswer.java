@@ -27,8 +27,9 @@ final class AdmissionAnswer {
           .put("reason", "Invalid")
           .put("message", verdict.message());
     } else if (!verdict.message().isEmpty()) {
-      response.putArray("warnings").add(warning(verdict.message()));
+      response.withArrayProperty("warnings").add(warning(verdict.message()));
     }
+    verdict.warnings().forEach(text -> response.withArrayProperty("warnings").add(warning(text)));
     return review;
   }
 

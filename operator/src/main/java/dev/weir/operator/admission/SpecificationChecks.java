@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.apply.Applied;
 import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.operator.compute.ComputeProblems;
@@ -50,12 +52,23 @@ public final class SpecificationChecks {
     if (!watched.isEmpty() && !watched.contains(resource.namespaceOrDefault())) {
       return Verdict.ALLOWED; // another operator's
     }
+    return check(resource, request.object()).with(UnimplementedField.warnings(resource));
+  }
+
+  private Verdict check(WeirResource<?, ?> resource, JsonNode object) {
     return switch (resource) {
       case Warehouse warehouse ->
           WarehouseProblems.find(warehouse, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
       case ComputeCluster cluster ->
           ComputeProblems.find(cluster, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
-      default -> Verdict.of(content(resource, request.object()));
+      default -> {
+        Applied applied = content(resource, object);
+        // The warnings already report the fields that block it.
+        boolean blocked =
+            applied.hasReason(Reason.NOT_YET_SUPPORTED)
+                && UnimplementedField.blocking(resource).isPresent();
+        yield blocked ? Verdict.ALLOWED : Verdict.of(applied);
+      }
     };
   }
 

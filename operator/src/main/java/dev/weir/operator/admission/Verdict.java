@@ -4,6 +4,7 @@ import dev.weir.crds.apply.Applied;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,8 +15,9 @@ import java.util.stream.Stream;
  *
  * @param outcome what becomes of the request
  * @param message for whoever made it; empty when there is nothing to say
+ * @param warnings about unimplemented fields, each shown on its own line
  */
-public record Verdict(Outcome outcome, String message) {
+public record Verdict(Outcome outcome, String message, List<String> warnings) {
   /** Nothing speaks against it. */
   public static final Verdict ALLOWED = new Verdict(Outcome.ALLOWED, "");
 
@@ -39,6 +41,21 @@ public record Verdict(Outcome outcome, String message) {
     UNCHECKED,
     /** It does not pass. */
     REFUSED
+  }
+
+  /** Copies the list. */
+  public Verdict {
+    warnings = List.copyOf(warnings);
+  }
+
+  /** Without warnings. */
+  public Verdict(Outcome outcome, String message) {
+    this(outcome, message, List.of());
+  }
+
+  /** The same verdict with those warnings. */
+  Verdict with(List<String> unimplemented) {
+    return new Verdict(outcome, message, unimplemented);
   }
 
   /** It does not pass, in the words that condition {@code Accepted} would have. */

@@ -4,6 +4,7 @@ import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.ComputeClusterSpec;
 import dev.weir.crds.cluster.ComputeClusterStatus;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Events;
 import dev.weir.operator.apply.Failures;
@@ -21,9 +22,12 @@ import dev.weir.operator.disk.DiskChange;
 import dev.weir.operator.metrics.OperatorMetrics;
 import dev.weir.operator.part.WarehouseNames;
 import dev.weir.operator.scaling.Autoscaler;
+import dev.weir.operator.scaling.Demand;
 import dev.weir.operator.scaling.Scaling;
+import dev.weir.operator.warehouse.SecretRestarts;
 import dev.weir.operator.warehouse.WarehouseWatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -50,6 +54,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
 
   /** Until a StatefulSet that is made anew with other disks is looked for again. */
   private static final Duration DISKS_CHANGE = Duration.ofSeconds(1);
+
+  /** Refreshes the query counts of an idle cluster, and keeps its gateways' streams open. */
+  private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
   private final OperatorConfig config;
   private final ObjectApplier applier;
@@ -90,6 +97,8 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
             context,
             cluster -> cluster.getSpec().warehouseRef().name(),
             WarehouseWatch::isOtherSpecification));
+    sources.add(
+        WarehouseWatch.ofSecrets(context, cluster -> cluster.getSpec().warehouseRef().name()));
     sources.add(demand);
     return sources;
   }
@@ -102,9 +111,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
       return store(context, status.paused(), null);
     }
     Optional<Warehouse> warehouse = context.getSecondaryResource(Warehouse.class);
-    Optional<String> unsupported = UnsupportedEngine.find(cluster);
+    Optional<String> unsupported = UnimplementedField.blocking(cluster);
     if (unsupported.isPresent()) {
-      return store(context, status.refused(Reason.NOT_YET_SUPPORTED, unsupported.get()), null);
+      return store(context, status.unimplemented(unsupported.get()), null);
     }
     if (warehouse.isEmpty()) {
       return store(
@@ -135,10 +144,21 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     Scaling scaling = scaling(cluster, warehouse.get(), before);
     ComputeModel model =
         new ComputeModel(cluster, warehouse.get(), config, replicas(cluster, scaling));
-    Observed objects = applier.apply(model.labels(), ComputeObjects.of(model), seen);
+    SecretRestarts restarts =
+        new SecretRestarts(
+            WarehouseNames.of(warehouse.get()), context.getSecondaryResources(Secret.class));
+    Observed objects =
+        applier.apply(model.labels(), restarts.annotate(ComputeObjects.of(model), seen), seen);
     Rollout nodes = nodes(cluster, objects).orElseThrow();
     before.ifPresent(old -> scaled(cluster, old.wanted(), nodes.wanted(), scaling));
-    return store(context, status.applied(nodes, scaling), scaling == null ? null : scaling.again());
+    Demand reported = autoscaler.sample(cluster, warehouse.get());
+    return store(context, status.applied(nodes, scaling, reported), again(scaling, reported));
+  }
+
+  /** Rising demand triggers a reconcile; falling demand has to be polled. */
+  private static Duration again(@Nullable Scaling scaling, Demand reported) {
+    Duration poll = reported.wanted() > 0 ? Autoscaler.SAMPLE_PERIOD : IDLE_POLL;
+    return scaling != null && scaling.again().compareTo(poll) < 0 ? scaling.again() : poll;
   }
 
   private UpdateControl<ComputeCluster> store(
@@ -168,7 +188,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     return cluster.getStatus() == null ? null : cluster.getStatus().desiredReplicas();
   }
 
-  private static int replicas(ComputeCluster cluster, @Nullable Scaling scaling) {
+  static int replicas(ComputeCluster cluster, @Nullable Scaling scaling) {
     if (cluster.getSpec().suspend()) {
       return 0;
     }

@@ -5,6 +5,7 @@ import dev.weir.crds.cluster.ComputeClusterStatus;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.operator.apply.Pause;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.part.WarehouseNames;
@@ -44,6 +45,12 @@ final class ComputeClusterStatusFactory {
     return stopped(reason, message);
   }
 
+  /** It uses a field without which it cannot be applied, and which is not implemented. */
+  ComputeClusterStatus unimplemented(String message) {
+    accept();
+    return stopped(Reason.NOT_YET_SUPPORTED, message);
+  }
+
   /** Its Warehouse is not there. */
   ComputeClusterStatus unresolved(Reason reason, String message) {
     accept();
@@ -76,6 +83,7 @@ final class ComputeClusterStatusFactory {
         before == null ? null : before.readyReplicas(),
         before == null ? null : before.desiredReplicas(),
         null,
+        null,
         error);
   }
 
@@ -83,13 +91,14 @@ final class ComputeClusterStatusFactory {
    * Everything was written; how far the pods have come.
    *
    * @param scaling null where the specification says how many nodes there are
+   * @param demand the query counts to report
    */
-  ComputeClusterStatus applied(Rollout nodes, @Nullable Scaling scaling) {
+  ComputeClusterStatus applied(Rollout nodes, @Nullable Scaling scaling, Demand demand) {
     accept();
     conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "the Warehouse was found");
     Reason asleep = asleep(nodes, scaling);
     boolean suspended = asleep != null;
-    String text = text(nodes, scaling);
+    String text = text(nodes, scaling, demand);
     if (asleep == Reason.SUSPENDED_BY_USER) {
       conditions.holds(ConditionType.SUSPENDED, asleep, "spec.suspend is set; take it back");
     } else if (asleep != null) {
@@ -114,7 +123,7 @@ final class ComputeClusterStatusFactory {
       conditions.fails(
           ConditionType.DEGRADED, Reason.AS_SPECIFIED, "it serves with as many nodes as wanted");
     }
-    return status(nodes.existing(), nodes.ready(), nodes.wanted(), scaling, null);
+    return status(nodes.existing(), nodes.ready(), nodes.wanted(), scaling, demand, null);
   }
 
   /** Why it has no nodes; null when it has some. */
@@ -125,19 +134,20 @@ final class ComputeClusterStatusFactory {
     return scaling != null && nodes.wanted() == 0 ? Reason.IDLE : null;
   }
 
-  private static String text(Rollout nodes, @Nullable Scaling scaling) {
+  private static String text(Rollout nodes, @Nullable Scaling scaling, Demand demand) {
     String text = "%d of %d nodes ready".formatted(nodes.ready(), nodes.wanted());
     if (scaling == null) {
       return text;
     }
-    if (!scaling.demand().complete()) {
+    if (!demand.complete()) {
       text += "; not every gateway tells what is asked of it, so that none goes";
     }
     return scaling.waiting() == null ? text : text + "; " + scaling.waiting();
   }
 
   private void accept() {
-    conditions.holds(ConditionType.ACCEPTED, Reason.VALID, "the specification is valid");
+    conditions.holds(
+        ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(cluster));
   }
 
   private ComputeClusterStatus status(
@@ -145,8 +155,8 @@ final class ComputeClusterStatusFactory {
       @Nullable Integer ready,
       @Nullable Integer desired,
       @Nullable Scaling scaling,
+      @Nullable Demand demand,
       @Nullable String error) {
-    Demand demand = scaling == null ? null : scaling.demand();
     return new ComputeClusterStatus(
         conditions.toList(),
         cluster.getMetadata().getGeneration(),

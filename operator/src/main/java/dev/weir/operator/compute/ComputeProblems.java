@@ -18,10 +18,6 @@ public final class ComputeProblems {
 
   /** Of a ComputeCluster whose nodes are looked up. */
   public static Optional<String> find(ComputeCluster cluster, KubernetesClient client) {
-    Optional<String> unsupported = UnsupportedEngine.find(cluster);
-    if (unsupported.isPresent()) {
-      return unsupported;
-    }
     StatefulSet live =
         client
             .apps()

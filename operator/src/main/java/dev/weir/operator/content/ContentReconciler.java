@@ -85,16 +85,23 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
               interim -> StatusPatch.interim(context, resource, interim, empty));
     }
     T status = statusType.cast(applied.status());
+    // A poll that meets a restarting Warehouse can fail for these reasons; the next one recovers.
+    boolean polled =
+        applied.isReady()
+            || applied.hasReason(Reason.APPLY_FAILED)
+            || applied.hasReason(Reason.PERMISSION_DENIED);
+    Duration poll = polled ? again(resource, status, now) : null;
     return StatusPatch.of(
-        context,
-        resource,
-        status,
-        empty,
-        applied.retry() ? RetryDelay.after(status, now) : again(status, now));
+        context, resource, status, empty, applied.retry() ? RetryDelay.after(status, now) : poll);
   }
 
-  /** When a status changes that no watch tells of; null: seldom enough for the next resync. */
-  @Nullable Duration again(T status, Instant now) {
+  /**
+   * The delay until the Warehouse is polled for changes that no watch reports; null to wait for the
+   * next resync.
+   *
+   * @param resource with its previous status
+   */
+  @Nullable Duration again(R resource, T status, Instant now) {
     return null;
   }
 

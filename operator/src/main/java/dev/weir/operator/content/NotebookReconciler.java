@@ -4,7 +4,10 @@ import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.NotebookStatus;
 import dev.weir.operator.apply.Labels;
+import dev.weir.operator.metrics.FailedRuns;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +20,24 @@ import org.jspecify.annotations.Nullable;
 public final class NotebookReconciler
     extends ContentReconciler<Notebook, NotebookSpec, NotebookStatus> {
 
-  /** Reaches Warehouses through {@code apis}. */
-  public NotebookReconciler(WarehouseApis apis) {
+  private final FailedRuns failedRuns;
+
+  /** Reaches Warehouses through {@code apis}, and exports failed runs to {@code failedRuns}. */
+  public NotebookReconciler(WarehouseApis apis, FailedRuns failedRuns) {
     super(apis, NotebookStatus.class, NotebookSpec::warehouseRef, Notebook::new);
+    this.failedRuns = failedRuns;
   }
 
-  /** When it has run by its schedule: the status says when it did, and when it does again. */
   @Override
-  @Nullable Duration again(NotebookStatus status, Instant now) {
-    return RunDelay.after(status.nextRunTime(), now);
+  public UpdateControl<Notebook> reconcile(Notebook resource, Context<Notebook> context) {
+    failedRuns.track(resource.getKind(), context.getPrimaryCache()::list);
+    return super.reconcile(resource, context);
+  }
+
+  @Override
+  @Nullable Duration again(Notebook resource, NotebookStatus status, Instant now) {
+    return resource.getSpec().runsAutomatically()
+        ? RunDelay.after(status.nextRunTime(), now)
+        : null;
   }
 }

@@ -4,10 +4,12 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.report.ReportStatus;
 import dev.weir.operator.apply.Labels;
+import dev.weir.operator.metrics.FailedRuns;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
 /** Makes Reports true. */
 @ControllerConfiguration(
@@ -16,14 +18,22 @@ import org.jspecify.annotations.Nullable;
     finalizerName = ContentReconciler.FINALIZER)
 public final class ReportReconciler extends ContentReconciler<Report, ReportSpec, ReportStatus> {
 
-  /** Reaches Warehouses through {@code apis}. */
-  public ReportReconciler(WarehouseApis apis) {
+  private final FailedRuns failedRuns;
+
+  /** Reaches Warehouses through {@code apis}, and exports failed runs to {@code failedRuns}. */
+  public ReportReconciler(WarehouseApis apis, FailedRuns failedRuns) {
     super(apis, ReportStatus.class, ReportSpec::warehouseRef, Report::new);
+    this.failedRuns = failedRuns;
   }
 
-  /** When it has been sent by its schedule: the status says when it was, and to how many. */
   @Override
-  @Nullable Duration again(ReportStatus status, Instant now) {
+  public UpdateControl<Report> reconcile(Report resource, Context<Report> context) {
+    failedRuns.track(resource.getKind(), context.getPrimaryCache()::list);
+    return super.reconcile(resource, context);
+  }
+
+  @Override
+  Duration again(Report resource, ReportStatus status, Instant now) {
     return RunDelay.after(status.nextRunTime(), now);
   }
 }

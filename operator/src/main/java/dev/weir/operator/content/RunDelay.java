@@ -4,27 +4,26 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** When to ask how a run by a schedule has ended: no watch tells of it. Pure. */
+/** The delay until the last run of a report or notebook is polled: no watch reports it. Pure. */
 final class RunDelay {
-  /** In which most runs have ended; of a longer one the next look tells. */
-  static final Duration RUN = Duration.ofSeconds(15);
+  /** Most runs end within this time; the next poll finds a longer one. */
+  private static final Duration TYPICAL_RUN = Duration.ofSeconds(5);
 
-  /** As often as everything is looked at again. */
-  static final Duration MAX = Duration.ofMinutes(10);
+  /** Bounds the delay for long runs and for runs that a load or a user starts. */
+  private static final Duration MAX = Duration.ofSeconds(30);
 
   private RunDelay() {}
 
   /**
-   * @param nextRunTime as the status has it; null: no clock sets it off
-   * @return null: it is looked at as often as everything is
+   * @param nextRunTime from the status; null without a schedule
    */
-  static @Nullable Duration after(@Nullable String nextRunTime, Instant now) {
+  static Duration after(@Nullable String nextRunTime, Instant now) {
     if (nextRunTime == null) {
-      return null;
+      return MAX;
     }
-    Duration ended = Duration.between(now, Instant.parse(nextRunTime)).plus(RUN);
-    if (ended.compareTo(RUN) < 0) {
-      return RUN;
+    Duration ended = Duration.between(now, Instant.parse(nextRunTime)).plus(TYPICAL_RUN);
+    if (ended.compareTo(TYPICAL_RUN) < 0) {
+      return TYPICAL_RUN;
     }
     return ended.compareTo(MAX) > 0 ? MAX : ended;
   }

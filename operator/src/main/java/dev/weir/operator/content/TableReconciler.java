@@ -9,6 +9,8 @@ import dev.weir.crds.table.TableStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
@@ -21,6 +23,11 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
   /** At once: each takes a thread of the operator, disk, and much of its Warehouse. */
   private static final int LOADS_MAX = 2;
 
+  /** How often the row count is refreshed while it changes. */
+  private static final Duration CHANGING_POLL = Duration.ofSeconds(5);
+
+  private static final Duration IDLE_POLL = Duration.ofSeconds(30);
+
   private final LoadFiles files;
   private final Semaphore loads = new Semaphore(LOADS_MAX);
 
@@ -32,6 +39,11 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
   public TableReconciler(WarehouseApis apis, LoadFiles files) {
     super(apis, TableStatus.class, TableSpec::warehouseRef, Table::new);
     this.files = files;
+  }
+
+  @Override
+  Duration again(Table table, TableStatus status, Instant now) {
+    return status.equals(table.getStatus()) ? IDLE_POLL : CHANGING_POLL;
   }
 
   @Override

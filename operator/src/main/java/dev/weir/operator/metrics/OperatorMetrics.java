@@ -21,6 +21,7 @@ public final class OperatorMetrics implements Metrics {
   private final Counter writes;
   private final Counter scalings;
   private final Counter admissions;
+  private final FailedRuns failedRuns;
 
   /** Registers them; once for each registry. */
   public OperatorMetrics(CollectorRegistry registry) {
@@ -53,6 +54,12 @@ public final class OperatorMetrics implements Metrics {
         Counter.build("weir_operator_admissions", "Requests that the webhook answered.")
             .labelNames(KIND, "outcome")
             .register(registry);
+    failedRuns = new FailedRuns().register(registry);
+  }
+
+  /** The gauge of Reports and Notebooks whose last run failed. */
+  public FailedRuns failedRuns() {
+    return failedRuns;
   }
 
   @Override

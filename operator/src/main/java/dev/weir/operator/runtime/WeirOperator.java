@@ -125,10 +125,10 @@ public final class WeirOperator implements AutoCloseable {
             new ComputeClusterReconciler(config, applier, metrics, autoscaler, demand, events),
             new TableReconciler(apis, new ClusterFiles(npm(config))),
             new DashboardReconciler(apis),
-            new NotebookReconciler(apis),
+            new NotebookReconciler(apis, metrics.failedRuns()),
             new ConnectionReconciler(apis),
             new WarehouseRoleReconciler(apis),
-            new ReportReconciler(apis));
+            new ReportReconciler(apis, metrics.failedRuns()));
     this.namespaces =
         new PermittedNamespaces(client, config.watchedNamespaces(), this::stopLeading);
     reconcilers.forEach(this::register);

@@ -26,8 +26,8 @@ public final class Autoscaler {
 
   private static final Duration SELDOM = Duration.ofSeconds(30);
 
-  /** How often the status tells other numbers of queries. */
-  private static final long TOLD_NANOS = Duration.ofSeconds(15).toNanos();
+  /** How long a busy cluster's query counts stay in its status; limits the rate of writes. */
+  public static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
 
   private static final int CLUSTERS_MAX = 10_000;
 
@@ -52,19 +52,19 @@ public final class Autoscaler {
     /** Whether some nodes may be marked to take no queries; nobody knows at first. */
     private boolean marked = true;
 
-    private @Nullable Demand told;
-    private long toldNanos;
+    private Demand sample = Demand.UNKNOWN;
+    private long sampledNanos;
 
     State(Duration window) {
       this.history = new NeededHistory(window);
     }
 
-    Demand tell(Demand demand) {
-      if (told == null || System.nanoTime() - toldNanos >= TOLD_NANOS) {
-        told = demand;
-        toldNanos = System.nanoTime();
+    Demand sample(Demand demand) {
+      if (sample.wanted() == 0 || System.nanoTime() - sampledNanos >= SAMPLE_PERIOD.toNanos()) {
+        sample = demand;
+        sampledNanos = System.nanoTime();
       }
-      return told;
+      return sample;
     }
   }
 
@@ -98,20 +98,25 @@ public final class Autoscaler {
     State state = state(cluster.getMetadata().getUid());
     if (now == null) {
       // One at first, so that what was asked for is seen to work.
-      return new Scaling(Math.max(1, settings.min()), null, null, state.tell(demand), LATER);
+      return new Scaling(Math.max(1, settings.min()), null, null, LATER);
     }
     long nanos = System.nanoTime();
     state.history.add(nanos, demand.complete() ? ScalingRule.needed(settings, demand) : now);
     ScalingRule.Decision decision =
         ScalingRule.decide(settings, now, demand, state.history.peak(nanos));
     String waiting = drain(cluster, warehouse, now, decision.nodes(), selector, ordered, state);
-    Demand told = state.tell(demand);
     if (waiting != null) {
-      return new Scaling(now, null, waiting, told, SOON);
+      return new Scaling(now, null, waiting, SOON);
     }
     boolean mayLose = decision.nodes() > settings.min();
     Duration again = state.marked ? SOON : mayLose ? LATER : SELDOM;
-    return new Scaling(decision.nodes(), decision.reason(), null, told, again);
+    return new Scaling(decision.nodes(), decision.reason(), null, again);
+  }
+
+  /** The demand to report in the status of any cluster, whether or not it is autoscaled. */
+  public Demand sample(ComputeCluster cluster, Warehouse warehouse) {
+    return state(cluster.getMetadata().getUid())
+        .sample(feed.of(WarehouseNames.of(warehouse), cluster.getMetadata().getName()));
   }
 
   private State state(String uid) {

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.PartStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
@@ -152,14 +153,8 @@ final class WarehouseStatusFactory {
   }
 
   private void accept() {
-    List<String> unused = WarehouseValidation.unused(warehouse.getSpec());
     conditions.holds(
-        ConditionType.ACCEPTED,
-        Reason.VALID,
-        unused.isEmpty()
-            ? "the specification is valid"
-            : "the specification is valid; nothing acts on these fields in this version: "
-                + String.join(", ", unused));
+        ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(warehouse));
   }
 
   private static Map<String, Rollout> rollouts(WarehouseModel model, Observed objects) {
@@ -201,7 +196,8 @@ final class WarehouseStatusFactory {
         null,
         null,
         error,
-        founded ? true : null);
+        founded ? true : null,
+        DisabledComponents.of(warehouse));
   }
 
   private static String tag(String image) {

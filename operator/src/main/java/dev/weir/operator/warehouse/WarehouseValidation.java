@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with a Warehouse that the schema lets pass, and what is asked for that this version
- * does not do. Every problem at once, each with an example. Pure.
+ * What is wrong with a Warehouse that the schema lets pass. Every problem at once, each with an
+ * example. Pure.
  */
 final class WarehouseValidation {
   /** The longest name of an object, that of a pod of the members' Service, has 63 letters. */
@@ -119,25 +119,6 @@ final class WarehouseValidation {
               + ".managed: the single pod that the operator would run is not to be relied upon;"
               + " name one that is there, for example: "
               + example);
-    }
-  }
-
-  /** Fields that are set and that nothing acts on in this version. */
-  static List<String> unused(WarehouseSpec spec) {
-    List<String> unused = new ArrayList<>();
-    addIf(
-        unused,
-        "spec.search.managed",
-        spec.search() != null
-            && spec.search().managed() != null
-            && spec.profile() == Profile.PRODUCTION);
-    addIf(unused, "spec.auth.oidc", spec.auth().oidc() != null);
-    return unused;
-  }
-
-  private static void addIf(List<String> unused, String path, boolean given) {
-    if (given) {
-      unused.add(path);
     }
   }
 }

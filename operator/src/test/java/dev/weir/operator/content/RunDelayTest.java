@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunDelayTest {
 
   @ParameterizedTest
-  @CsvSource({"PT1M, PT1M15S", "PT0S, PT15S", "-PT1H, PT15S", "PT9M50S, PT10M", "P30D, PT10M"})
+  @CsvSource({"PT10S, PT15S", "PT0S, PT5S", "-PT1H, PT5S", "PT28S, PT30S", "P30D, PT30S"})
   void shouldLookWhenTheRunHasEnded(Duration untilRun, Duration delay) {
     Instant now = Instant.parse("2026-01-01T07:00:00Z");
 
@@ -19,7 +19,7 @@ class RunDelayTest {
   }
 
   @Test
-  void shouldLookAsOftenAsAtAllElseWhereNoClockSetsItOff() {
-    assertThat(RunDelay.after(null, Instant.EPOCH)).isNull();
+  void shouldPollWithoutASchedule() {
+    assertThat(RunDelay.after(null, Instant.EPOCH)).isEqualTo(Duration.ofSeconds(30));
   }
 }

@@ -2,6 +2,9 @@ package dev.weir.operator.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.crds.condition.Condition;
+import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics.ControllerExecution;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OperatorMetricsTest {
@@ -56,6 +60,11 @@ class OperatorMetricsTest {
     metrics.timeControllerExecution(new TestingExecution());
     metrics.wrote("Service", "apply");
     metrics.scaled(1, 2);
+    Condition degraded = new Condition("Degraded", "True", "RunFailed", "", "", null);
+    Report report = new Report();
+    report.getMetadata().setName("daily");
+    report.setStatus(new ReportStatus(List.of(degraded), null, null, null, null, null, null, null));
+    metrics.failedRuns().track("Report", () -> Stream.of(report));
     metrics.admitted("Dashboard", "refused");
 
     List<String> rows =

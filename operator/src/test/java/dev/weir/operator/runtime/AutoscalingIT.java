@@ -345,4 +345,18 @@ class AutoscalingIT {
     // Then
     Eventually.holds(() -> assertThat(workers()).containsExactlyInAnyOrderElementsOf(busy));
   }
+
+  @Test
+  void shouldReportTheQueriesOfAClusterWithFixedReplicas() throws Exception {
+    TestingResources.createCluster(client, "replicas", namespace);
+    awaitReplicas(2);
+
+    gateway.run(3);
+    Eventually.holds(() -> assertThat(cluster().getStatus().runningQueries()).isEqualTo(3));
+    assertThat(cluster().getStatus().queuedQueries()).isZero();
+
+    gateway.run(0);
+    Eventually.holds(() -> assertThat(cluster().getStatus().runningQueries()).isZero());
+    assertThat(replicas()).isEqualTo(2);
+  }
 }

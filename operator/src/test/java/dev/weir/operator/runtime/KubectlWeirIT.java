@@ -57,6 +57,7 @@ class KubectlWeirIT {
         metadata: {name: %s}
         spec: {}
         status:
+          disabledComponents: [{name: mail, disables: reports by mail, enableWith: spec.mail}]
           conditions:
           - {type: Ready, status: '%s', reason: Because, message: it is so, lastTransitionTime: '2026-01-01T00:00:00Z'}
         """
@@ -145,6 +146,7 @@ class KubectlWeirIT {
 
     assertThat(plugin.run("status", "--warehouse", "lake", "-n", namespace))
         .contains("  Ready=True Because: it is so")
+        .contains("  mail (enable with spec.mail): reports by mail")
         .contains("analysts")
         .doesNotContain("elsewhere");
     assertThatThrownBy(() -> plugin.run("status", "--warehouse=other", "--namespace=" + namespace))

@@ -104,6 +104,15 @@ public final class RunningOperator implements AutoCloseable {
     return count == null ? 0 : count;
   }
 
+  /** Whether it exports that the last run of a resource failed. */
+  public boolean exportsFailedRun(String kind, String namespace, String name) {
+    return registry.getSampleValue(
+            "weir_operator_last_run_failed",
+            new String[] {"kind", "resource_namespace", "name"},
+            new String[] {kind, namespace, name})
+        != null;
+  }
+
   /** Objects that it has applied or deleted. */
   public double writes() {
     return written().values().stream().mapToDouble(Double::doubleValue).sum();

@@ -82,6 +82,17 @@ public final class TestingWeb implements AutoCloseable {
     refusal = body;
   }
 
+  /** Sets a field of the response at a path, as a run or a write to a table would. */
+  public void set(String path, String parent, String field, JsonNode value) {
+    stored.compute(
+        path,
+        (unused, before) -> {
+          ObjectNode entry = before == null ? JSON.createObjectNode() : before.deepCopy();
+          entry.withObject(parent).set(field, value);
+          return entry;
+        });
+  }
+
   /** {@code METHOD path} of everything that was written. */
   public List<String> writes() {
     synchronized (writes) {

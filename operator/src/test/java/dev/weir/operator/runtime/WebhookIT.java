@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.weir.crds.WeirResource;
-import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.warehouse.Serving;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -276,21 +276,56 @@ class WebhookIT {
   }
 
   @Test
+  void shouldWarnOfEachUnimplementedField() throws Exception {
+    operate(webhook.config());
+    webhook.awaitAsked();
+
+    assertWarnings(
+        "kind: ComputeCluster\nspec: {warehouseRef: {name: local}, engine: Trino}", "spec.engine");
+    assertWarnings(
+        """
+        kind: Warehouse
+        spec:
+          auth:
+            oidc: {issuerUrl: 'https://id.example.com', clientId: a, clientSecretRef: {name: a, key: b}}
+        """,
+        "spec.auth.oidc");
+    assertWarnings(
+        """
+        kind: Table
+        spec:
+          warehouseRef: {name: local}
+          columns: [{name: id, type: BIGINT, nullable: false}, {name: day, type: DATE}, {name: note, type: INTEGER, default: '1'}]
+          primaryKey: [id]
+          retention: {rows: {column: day, days: 1}}
+        """,
+        "spec.columns[].default",
+        "spec.retention.rows");
+    assertWarnings("kind: Warehouse\nspec: {}");
+  }
+
+  private void assertWarnings(String yaml, String... paths) throws Exception {
+    GenericKubernetesResource resource =
+        Serialization.unmarshal(
+            "apiVersion: weir.dev/v1alpha1\nmetadata: {name: later}\n" + yaml,
+            GenericKubernetesResource.class);
+    Eventually.holds(
+        () -> {
+          var unused = warnings.take();
+          client.resource(resource).inNamespace(namespace).dryRun().create();
+          assertThat(warnings.take())
+              .map(
+                  warning ->
+                      warning.replaceFirst(".*\"(\\S+): this setting is not implemented.*", "$1"))
+              .containsExactly(paths);
+        });
+  }
+
+  @Test
   void shouldRefuseWhatOnlyTheOperatorKnows() throws Exception {
     operate(webhook.config());
     webhook.awaitAsked();
 
-    assertThat(
-            refusal(
-                Serialization.unmarshal(
-                    """
-                    apiVersion: weir.dev/v1alpha1
-                    kind: ComputeCluster
-                    metadata: { name: big }
-                    spec: { warehouseRef: { name: local }, engine: Trino }
-                    """,
-                    ComputeCluster.class)))
-        .isEqualTo("spec.engine: this version runs no Trino; use engine: Native");
     // What no schema can say of a Table, without a Warehouse.
     assertThat(
             refusal(

@@ -103,18 +103,4 @@ class WarehouseValidationTest {
           .startsWith("spec.search.external.url:");
     }
   }
-
-  @Test
-  void shouldSayWhatNothingActsOn() {
-    Warehouse production = GoldenYaml.in("warehouse", "production", Warehouse.class);
-
-    assertThat(WarehouseValidation.unused(production.getSpec())).containsExactly("spec.auth.oidc");
-    assertThat(WarehouseValidation.unused(warehouse("a", "{}").getSpec())).isEmpty();
-    assertThat(WarehouseValidation.unused(warehouse("a", "{search: {managed: {}}}").getSpec()))
-        .isEmpty();
-    assertThat(
-            WarehouseValidation.unused(
-                warehouse("a", "{profile: Production, search: {managed: {}}}").getSpec()))
-        .containsExactly("spec.search.managed");
-  }
 }

@@ -183,6 +183,7 @@ public final class ReportService {
     }
     ReportRun run = last.getFirst();
     status.put("lastRunTime", text(Instant.ofEpochMilli(run.startedEpochMillis())));
+    status.put("lastRunState", run.state() == ReportRun.State.FAILED ? "Failed" : "Succeeded");
     status.put("sent", run.sent());
     if (run.alerting() != null) {
       status.put("alerting", run.alerting());

@@ -1,0 +1,151 @@
+package dev.weir.crds.validation;
+
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.cluster.Engine;
+import dev.weir.crds.connection.Connection;
+import dev.weir.crds.connection.ConnectionType;
+import dev.weir.crds.table.Table;
+import dev.weir.crds.warehouse.Profile;
+import dev.weir.crds.warehouse.Warehouse;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A field, or a value of a field, that the schema accepts and this version does not implement.
+ *
+ * <p>{@link #ALL} is the only list of them. It yields the warnings of the admission webhook and of
+ * {@code weir apply}, the conditions, and the exemptions of the tests that require every other
+ * field to be read. Remove an entry when its feature is implemented.
+ *
+ * @param type of the resource
+ * @param path of the field that the message names
+ * @param effect on a resource that uses it
+ * @param advice what is missing, and what to do instead
+ * @param used whether a resource uses it
+ * @param unread paths of the fields that nothing reads for this reason, with all fields below them
+ */
+public record UnimplementedField<R extends WeirResource<?, ?>>(
+    Class<R> type,
+    String path,
+    Effect effect,
+    String advice,
+    Predicate<R> used,
+    List<String> unread) {
+
+  /** What happens to a resource that uses an unimplemented field. */
+  public enum Effect {
+    /** The rest of the resource is applied. */
+    IGNORED("it is ignored"),
+    /** Applying the rest would give wrong results, so nothing is applied. */
+    BLOCKS("the resource is not applied");
+
+    private final String text;
+
+    Effect(String text) {
+      this.text = text;
+    }
+  }
+
+  /** Every unimplemented field of every kind. */
+  public static final List<UnimplementedField<?>> ALL =
+      List.of(
+          new UnimplementedField<>(
+              Warehouse.class,
+              "spec.auth.oidc",
+              Effect.IGNORED,
+              "users sign in with tokens",
+              warehouse -> warehouse.getSpec().auth().oidc() != null,
+              List.of("spec.auth.oidc")),
+          new UnimplementedField<>(
+              Warehouse.class,
+              "spec.search.managed",
+              Effect.IGNORED,
+              "profile Production needs spec.search.external",
+              warehouse ->
+                  warehouse.getSpec().profile() == Profile.PRODUCTION
+                      && warehouse.getSpec().search() != null
+                      && warehouse.getSpec().search().managed() != null,
+              List.of()),
+          new UnimplementedField<>(
+              ComputeCluster.class,
+              "spec.engine",
+              Effect.BLOCKS,
+              "use engine: Native instead of Trino",
+              cluster -> cluster.getSpec().engine() == Engine.TRINO,
+              List.of("spec.engine", "spec.trinoProperties")),
+          new UnimplementedField<>(
+              Table.class,
+              "spec.columns[].default",
+              Effect.BLOCKS,
+              "remove the column defaults",
+              table ->
+                  table.getSpec().columns().stream().anyMatch(column -> column.initial() != null),
+              List.of("spec.columns[].default")),
+          new UnimplementedField<>(
+              Table.class,
+              "spec.retention.rows",
+              Effect.BLOCKS,
+              "remove it, and delete old rows with a scheduled Notebook",
+              table -> table.getSpec().retention().rows() != null,
+              List.of("spec.retention.rows")),
+          new UnimplementedField<>(
+              Connection.class,
+              "spec.type",
+              Effect.BLOCKS,
+              "use PostgreSQL, MySQL or Trino instead of Jdbc",
+              connection -> connection.getSpec().type() == ConnectionType.JDBC,
+              List.of("spec.jdbcUrl", "spec.driverClass")),
+          new UnimplementedField<>(
+              Connection.class,
+              "spec.readOnly",
+              Effect.BLOCKS,
+              "connections cannot write; remove readOnly: false",
+              connection -> !connection.getSpec().readOnly(),
+              List.of("spec.readOnly")));
+
+  /** One line for each unimplemented field that a resource uses. */
+  public static List<String> warnings(WeirResource<?, ?> resource) {
+    return usedBy(resource).map(UnimplementedField::message).toList();
+  }
+
+  /** The warnings about the fields that prevent a resource from being applied, if there are any. */
+  public static Optional<String> blocking(WeirResource<?, ?> resource) {
+    return Optional.of(
+            usedBy(resource)
+                .filter(field -> field.effect == Effect.BLOCKS)
+                .map(UnimplementedField::message)
+                .collect(Collectors.joining("\n")))
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** The message of the condition {@code Accepted} of a valid resource, with its warnings. */
+  public static String acceptedMessage(WeirResource<?, ?> resource) {
+    return Stream.concat(Stream.of("the specification is valid"), warnings(resource).stream())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Whether the list exempts a field of a kind from being read. */
+  public static boolean isUnread(Class<?> type, String path) {
+    return ALL.stream()
+        .filter(field -> field.type == type)
+        .flatMap(field -> field.unread.stream())
+        .anyMatch(unread -> path.equals(unread) || path.startsWith(unread + "."));
+  }
+
+  private static Stream<UnimplementedField<?>> usedBy(WeirResource<?, ?> resource) {
+    return ALL.stream().filter(field -> field.isUsedBy(resource));
+  }
+
+  private boolean isUsedBy(WeirResource<?, ?> resource) {
+    return type.isInstance(resource) && used.test(type.cast(resource));
+  }
+
+  private String message() {
+    return "%s: this setting is not implemented in this version, so %s (%s)"
+        .formatted(path, effect.text, advice);
+  }
+}

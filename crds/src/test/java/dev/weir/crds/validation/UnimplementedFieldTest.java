@@ -1,0 +1,51 @@
+package dev.weir.crds.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.yaml.ResourceParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class UnimplementedFieldTest {
+  private static final Path PRODUCTION = Path.of("../examples/kubernetes/production");
+
+  @Test
+  void shouldWarnOfAnIgnoredFieldWithoutBlocking() throws IOException {
+    WeirResource<?, ?> warehouse = example("warehouse.yaml");
+
+    assertThat(UnimplementedField.warnings(warehouse))
+        .singleElement()
+        .asString()
+        .startsWith("spec.auth.oidc: ")
+        .contains("it is ignored");
+    assertThat(UnimplementedField.blocking(warehouse)).isEmpty();
+    assertThat(UnimplementedField.acceptedMessage(warehouse)).contains("spec.auth.oidc");
+  }
+
+  @Test
+  void shouldNameEveryFieldThatBlocks() throws IOException {
+    assertThat(UnimplementedField.blocking(example("table.yaml")).orElseThrow())
+        .contains("spec.columns[].default", "spec.retention.rows");
+  }
+
+  @Test
+  void shouldBeDocumented() throws IOException {
+    String page = Files.readString(Path.of("../docs/reference/conditions.md"));
+
+    assertThat(page.lines().filter(line -> line.matches("\\| \\w+ \\| `spec\\..*")))
+        .map(line -> line.substring(0, line.indexOf('`', line.indexOf('`') + 1) + 1))
+        .containsExactlyElementsOf(
+            UnimplementedField.ALL.stream()
+                .map(field -> "| %s | `%s`".formatted(field.type().getSimpleName(), field.path()))
+                .toList());
+  }
+
+  private static WeirResource<?, ?> example(String file) throws IOException {
+    return ResourceParser.parse(file, Files.readString(PRODUCTION.resolve(file)))
+        .getFirst()
+        .resource();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.weir.operator.warehouse;
+
+import dev.weir.crds.warehouse.DisabledComponent;
+import dev.weir.crds.warehouse.OptionalComponent;
+import dev.weir.crds.warehouse.Profile;
+import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.WarehouseSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The optional components that a Warehouse in a cluster runs without. Pure. */
+final class DisabledComponents {
+  private DisabledComponents() {}
+
+  static List<DisabledComponent> of(Warehouse warehouse) {
+    WarehouseSpec spec = warehouse.getSpec();
+    List<DisabledComponent> disabled = new ArrayList<>();
+    if (spec.redis() == null) {
+      disabled.add(OptionalComponent.REDIS.disabled("spec.redis"));
+    }
+    if (WarehouseModel.workersMin(warehouse) == 0) {
+      disabled.add(
+          OptionalComponent.WORKER.disabled(
+              spec.worker() == null ? "spec.worker" : "spec.worker.replicasMin"));
+    }
+    boolean externalSearch = spec.search() != null && spec.search().external() != null;
+    if (!externalSearch && ManagedParts.search(warehouse) == null) {
+      disabled.add(
+          OptionalComponent.SEARCH.disabled(
+              spec.profile() == Profile.PRODUCTION ? "spec.search.external" : "spec.search"));
+    }
+    if (spec.mail() == null) {
+      disabled.add(OptionalComponent.MAIL.disabled("spec.mail"));
+    }
+    if (spec.web().ingress() == null) {
+      disabled.add(OptionalComponent.INGRESS.disabled("spec.web.ingress"));
+    }
+    return disabled;
+  }
+}
