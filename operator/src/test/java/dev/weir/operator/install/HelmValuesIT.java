@@ -1,0 +1,57 @@
+package dev.weir.operator.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.operator.SchemaLeaf;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Changing any value of the chart changes what Helm renders. Helm refuses a key of {@code
+ * values.yaml} that the schema lacks, so walking the schema covers both files.
+ */
+class HelmValuesIT {
+  /** Intervals and labels have an effect only on objects that are enabled. */
+  private static final String BASE =
+      """
+      crds: {install: false}
+      monitoring:
+        serviceMonitor: {enabled: true}
+        podMonitor: {enabled: true}
+        rules: {enabled: true}
+        dashboards: {enabled: true}
+      """;
+
+  @TempDir Path folder;
+
+  @Test
+  void shouldActOnEveryValue() throws IOException {
+    Helm helm = Helm.in(folder);
+    JsonNode schema =
+        Serialization.unmarshal(
+            Files.readString(Path.of(Helm.chart(), "values.schema.json")), JsonNode.class);
+
+    List<String> withoutEffect = new ArrayList<>();
+    for (SchemaLeaf leaf : SchemaLeaf.all(schema)) {
+      if (render(helm, leaf.one()).equals(render(helm, leaf.other()))) {
+        withoutEffect.add(leaf.path());
+      }
+    }
+
+    // Helm passes "global" to every subchart, so the schema has to accept it.
+    assertThat(withoutEffect).containsExactly("global");
+  }
+
+  private String render(Helm helm, JsonNode values) throws IOException {
+    JsonNode all = SchemaLeaf.merge(Serialization.unmarshal(BASE, JsonNode.class), values);
+    Path file = Files.writeString(folder.resolve("values.json"), all.toString());
+    return helm.run("template", "weir", Helm.chart(), "--values", file.toString());
+  }
+}

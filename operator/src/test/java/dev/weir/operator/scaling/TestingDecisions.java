@@ -1,0 +1,48 @@
+package dev.weir.operator.scaling;
+
+import dev.weir.crds.cluster.Autoscaling;
+import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.apply.Rollout;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/** The decisions of the scalers in a few situations, for tests in other packages. */
+public final class TestingDecisions {
+  private static final int TOO_MANY = 1_000;
+
+  private TestingDecisions() {}
+
+  /** The node counts of a cluster that is idle for five minutes, busy, and overloaded. */
+  public static List<Integer> nodes(Autoscaling settings) {
+    return List.of(0, 3, TOO_MANY).stream()
+        .map(queries -> new Demand(0, queries, Duration.ofMinutes(5), true, true))
+        .map(demand -> ScalingRule.decide(settings, 1, demand, 0).nodes())
+        .toList();
+  }
+
+  /** The worker count of a Warehouse that has too many workers, which needs no request. */
+  public static int workers(Warehouse warehouse) {
+    WorkerScaler scaler =
+        new WorkerScaler(
+            unused -> {
+              throw new AssertionError("no request is needed");
+            },
+            new DeletionCosts(null),
+            Duration.ZERO,
+            InstantSource.system());
+    return scaler.look(
+        warehouse,
+        Rollout.of(
+            new DeploymentBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .withNewSpec()
+                .withReplicas(TOO_MANY)
+                .endSpec()
+                .build()),
+        Map.of());
+  }
+}

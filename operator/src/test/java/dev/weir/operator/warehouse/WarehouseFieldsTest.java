@@ -1,0 +1,41 @@
+package dev.weir.operator.warehouse;
+
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.crds.apply.WarehouseSettingsFactory;
+import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.WarehouseSpec;
+import dev.weir.operator.FieldEffects;
+import dev.weir.operator.TestingConfig;
+import dev.weir.operator.membership.MembershipPlan;
+import dev.weir.operator.scaling.TestingDecisions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WarehouseFieldsTest {
+  @Test
+  void shouldActOnEveryField() {
+    // The profile decides whether the operator runs an OpenSearch.
+    FieldEffects.assertEveryFieldActs(
+        Warehouse.class, "search: {managed: {}}\nworker: {}", WarehouseFieldsTest::effects);
+  }
+
+  private static Object effects(Warehouse warehouse) {
+    WarehouseSpec spec = warehouse.getSpec();
+    WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, List.of());
+    int members = MembershipPlan.of(spec.meta().replicas(), 0, false, Map.of()).replicas();
+    WarehouseModel model =
+        new WarehouseModel(
+            warehouse,
+            TestingConfig.alone(),
+            settings.getDefaultCluster(),
+            List.of(),
+            members,
+            false);
+    return List.of(
+        WarehouseObjects.of(model),
+        spec.tls() == null ? List.of() : IssuedCertificates.of(model, spec.tls().issuerRef()),
+        settings,
+        TestingDecisions.workers(warehouse));
+  }
+}
