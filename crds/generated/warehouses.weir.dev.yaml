@@ -443,7 +443,8 @@ spec:
                     minimum: 1.0
                     type: integer
                   secretRef:
-                    description: Secret with `username` and `password`, or OAuth2 keys.
+                    description: Secret with `username` and `password`, or OAuth2
+                      keys.
                     properties:
                       name:
                         description: Name of the object, in the same namespace.
