@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,19 +18,26 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 
-/** A web pod's REST, reached from this machine through the API server. */
+/** A REST client with one token. */
 final class WebPort implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String QUERIES = "/api/v1/queries";
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private final LocalPortForward forward;
+  private final URI base;
+  private final Closeable connection;
   private final String token;
 
-  private WebPort(LocalPortForward forward, String token) {
-    this.forward = forward;
+  private WebPort(URI base, Closeable connection, String token) {
+    this.base = base;
+    this.connection = connection;
     this.token = token;
+  }
+
+  /** A client of a server that is reachable already. */
+  static WebPort at(URI base, String token) {
+    return new WebPort(base, () -> {}, token);
   }
 
   /** Of a Warehouse that is ready, as its administrator. */
@@ -47,12 +55,15 @@ final class WebPort implements AutoCloseable {
             .filter(Readiness::isPodReady)
             .findFirst()
             .orElseThrow(() -> new AssertionError("no web pod is ready"));
-    return new WebPort(
+    LocalPortForward forward =
         client
             .pods()
             .inNamespace(namespace)
             .withName(pod.getMetadata().getName())
-            .portForward(7400),
+            .portForward(7400);
+    return new WebPort(
+        URI.create("http://127.0.0.1:" + forward.getLocalPort()),
+        forward,
         adminToken(client, namespace, warehouse));
   }
 
@@ -92,7 +103,7 @@ final class WebPort implements AutoCloseable {
   }
 
   private HttpRequest request(String method, String path, String body) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + forward.getLocalPort() + path))
+    return HttpRequest.newBuilder(base.resolve(path))
         .timeout(LIMIT)
         .header("Authorization", "Bearer " + token)
         .header("Content-Type", "application/json")
@@ -106,17 +117,38 @@ final class WebPort implements AutoCloseable {
 
   /** The answer's JSON; fails when it is an error. */
   JsonNode call(String method, String path, String body) throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        http.send(request(method, path, body), HttpResponse.BodyHandlers.ofString());
-    if (answer.statusCode() >= 300) {
-      throw new AssertionError(method + " " + path + ": " + answer.statusCode() + answer.body());
+    return JSON.readTree(successful(method, path, body));
+  }
+
+  /** The body of a GET; fails when it is an error. */
+  byte[] download(String path) throws IOException, InterruptedException {
+    return successful("GET", path, null);
+  }
+
+  private byte[] successful(String method, String path, String body)
+      throws IOException, InterruptedException {
+    HttpResponse<byte[]> response = send(method, path, body);
+    if (response.statusCode() >= 300) {
+      throw new AssertionError(
+          method
+              + " "
+              + path
+              + ": "
+              + response.statusCode()
+              + new String(response.body(), StandardCharsets.UTF_8));
     }
-    return JSON.readTree(answer.body());
+    return response.body();
+  }
+
+  /** The response, whatever its status. */
+  HttpResponse<byte[]> send(String method, String path, String body)
+      throws IOException, InterruptedException {
+    return http.send(request(method, path, body), HttpResponse.BodyHandlers.ofByteArray());
   }
 
   @Override
   public void close() throws IOException {
-    forward.close();
+    connection.close();
     http.close();
   }
 }

@@ -1,0 +1,9 @@
+apiVersion: weir.dev/v1alpha1
+kind: ComputeCluster
+metadata: { name: limited, namespace: default }
+spec:
+  warehouseRef: { name: shop }
+  replicas: 1
+  cache: { size: 1Gi }
+  node: { resources: { requests: { cpu: 100m, memory: 1Gi }, limits: { memory: 1Gi } } }
+  limits: { resultRowsMax: 10, statementTimeout: 20s }
