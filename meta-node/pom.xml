@@ -5,7 +5,7 @@
   <artifactId>meta-node</artifactId>
   <packaging>jar</packaging>
   <name>Weir: meta node</name>
-  <description>Iceberg REST catalog, tenants, principals, grants and usage over a Raft-replicated RocksDB.</description>
+  <description>Iceberg REST catalog, tenants, principals and grants over a Raft-replicated RocksDB.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>

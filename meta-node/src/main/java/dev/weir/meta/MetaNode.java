@@ -22,7 +22,6 @@ import dev.weir.meta.service.RoleStore;
 import dev.weir.meta.service.SettingsStore;
 import dev.weir.meta.service.StateCopy;
 import dev.weir.meta.service.TenantStore;
-import dev.weir.meta.service.UsageStore;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.MovedTables;
@@ -71,7 +70,6 @@ public final class MetaNode implements AutoCloseable {
             new Resolver(raft, directory),
             new PrincipalStore(raft, directory, clock),
             new RoleStore(raft),
-            new UsageStore(raft),
             new NodeStore(raft, clock),
             new SettingsStore(raft),
             raft);

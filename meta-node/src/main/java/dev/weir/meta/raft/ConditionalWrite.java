@@ -6,7 +6,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.state.Keys;
 import dev.weir.meta.state.v1.Condition;
-import dev.weir.meta.state.v1.Counters;
 import dev.weir.meta.state.v1.Mutation;
 import dev.weir.meta.state.v1.Outcome;
 import dev.weir.meta.state.v1.Transaction;
@@ -112,11 +111,6 @@ public final class ConditionalWrite {
   /** Removes the key. None there is no error. */
   public ConditionalWrite delete(byte[] key) {
     return change(key, Mutation.newBuilder().setDelete(true));
-  }
-
-  /** Adds to the counters of the key. */
-  public ConditionalWrite add(byte[] key, Counters deltas) {
-    return change(key, Mutation.newBuilder().setAdd(deltas));
   }
 
   /** Raises the version of the tenant's catalog. */

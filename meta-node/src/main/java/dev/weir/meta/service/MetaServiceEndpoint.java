@@ -3,8 +3,6 @@ package dev.weir.meta.service;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
-import dev.weir.contracts.meta.v1.AddUsageRequest;
-import dev.weir.contracts.meta.v1.AddUsageResponse;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
@@ -28,8 +26,6 @@ import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.ListRolesResponse;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
 import dev.weir.contracts.meta.v1.ListTokensResponse;
-import dev.weir.contracts.meta.v1.ListUsageRequest;
-import dev.weir.contracts.meta.v1.ListUsageResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
 import dev.weir.contracts.meta.v1.Principal;
@@ -61,7 +57,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private final Resolver resolver;
   private final PrincipalStore principals;
   private final RoleStore roles;
-  private final UsageStore usage;
+
   private final NodeStore nodes;
   private final SettingsStore settings;
   private final MetaGroup group;
@@ -72,7 +68,6 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       Resolver resolver,
       PrincipalStore principals,
       RoleStore roles,
-      UsageStore usage,
       NodeStore nodes,
       SettingsStore settings,
       MetaGroup group) {
@@ -80,7 +75,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     this.resolver = resolver;
     this.principals = principals;
     this.roles = roles;
-    this.usage = usage;
+
     this.nodes = nodes;
     this.settings = settings;
     this.group = group;
@@ -210,23 +205,6 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     answer(
         out,
         () -> ListRolesResponse.newBuilder().addAllRoles(roles.list(request.getTenant())).build());
-  }
-
-  @Override
-  public void addUsage(AddUsageRequest request, StreamObserver<AddUsageResponse> out) {
-    answer(
-        out,
-        () -> {
-          usage.add(request);
-          return AddUsageResponse.getDefaultInstance();
-        });
-  }
-
-  @Override
-  public void listUsage(ListUsageRequest request, StreamObserver<ListUsageResponse> out) {
-    answer(
-        out,
-        () -> ListUsageResponse.newBuilder().addAllUsage(usage.list(request.getTenant())).build());
   }
 
   @Override

@@ -23,7 +23,6 @@ public final class Keys {
   private static final char PRINCIPAL = 'p';
   private static final char TOKEN = 'k';
   private static final char ROLE = 'o';
-  private static final char USAGE = 'u';
   private static final byte SEPARATOR = 0;
   private static final String LEVEL_SEPARATOR = "\u001f";
 
@@ -114,16 +113,6 @@ public final class Keys {
   /** What the keys of all roles start with. */
   public static byte[] roles(String tenant) {
     return prefix(tenant, ROLE);
-  }
-
-  /** The counters of one principal. */
-  public static byte[] usage(String tenant, String principal) {
-    return key(tenant, USAGE, principal);
-  }
-
-  /** What the keys of all counters start with. */
-  public static byte[] usages(String tenant) {
-    return prefix(tenant, USAGE);
   }
 
   /** The last part of a key of a principal, token, role or counter. */

@@ -7,7 +7,6 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
-import dev.weir.contracts.meta.v1.AddUsageRequest;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
 import dev.weir.contracts.meta.v1.ComputeNode;
@@ -22,7 +21,6 @@ import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
-import dev.weir.contracts.meta.v1.ListUsageRequest;
 import dev.weir.contracts.meta.v1.Member;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.Principal;
@@ -37,7 +35,6 @@ import dev.weir.contracts.meta.v1.RevokeTokenRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.meta.v1.TokenInfo;
-import dev.weir.contracts.meta.v1.Usage;
 import dev.weir.meta.TestingMeta;
 import dev.weir.meta.rest.TestingCalls;
 import io.grpc.ManagedChannel;
@@ -292,31 +289,6 @@ class MetaServiceIT {
 
   private static Principal put(Principal principal) {
     return service.putPrincipal(PutPrincipalRequest.newBuilder().setPrincipal(principal).build());
-  }
-
-  @Test
-  void shouldCountUsageOnce() {
-    AddUsageRequest batch =
-        AddUsageRequest.newBuilder()
-            .setTenant("default")
-            .setIdempotencyKey(UUID.randomUUID().toString())
-            .addDeltas(Usage.newBuilder().setPrincipal(ada).setQueries(3).setCpuMillis(7))
-            .build();
-
-    service.addUsage(batch);
-    service.addUsage(batch);
-    service.addUsage(batch.toBuilder().setIdempotencyKey(UUID.randomUUID().toString()).build());
-
-    assertThat(
-            service
-                .listUsage(ListUsageRequest.newBuilder().setTenant("default").build())
-                .getUsageList())
-        .contains(Usage.newBuilder().setPrincipal(ada).setQueries(6).setCpuMillis(14).build());
-    assertFails(
-        () ->
-            service.addUsage(
-                batch.toBuilder().setDeltas(0, Usage.newBuilder().setPrincipal(ada)).build()),
-        ErrorCode.BAD_REQUEST);
   }
 
   @Test

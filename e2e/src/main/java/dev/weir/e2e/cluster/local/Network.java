@@ -39,10 +39,15 @@ record Network(ClusterLayout layout) {
     ip(control, "link set", BRIDGE, "up");
     forwardPackets(control);
     nodes.forEach(this::connect);
-if (!nodes.isEmpty()) {
-  // Only nodes run kube-proxy, so forwarded connections reach Services through the first one.
-  ip(control, "route add", ClusterLayout.SERVICE_RANGE, "via", ClusterLayout.addressOf(nodes.getFirst()));
-}
+    if (!nodes.isEmpty()) {
+      // Only nodes run kube-proxy, so forwarded connections reach Services through the first one.
+      ip(
+          control,
+          "route add",
+          ClusterLayout.SERVICE_RANGE,
+          "via",
+          ClusterLayout.addressOf(nodes.getFirst()));
+    }
     for (String node : nodes) {
       routeToPods(control, node);
       nodes.stream()
