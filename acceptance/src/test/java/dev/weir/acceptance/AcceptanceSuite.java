@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.operator.runtime.Eventually;
+import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,11 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -156,7 +153,12 @@ abstract class AcceptanceSuite {
 
     int[] pixels =
         image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());
-    assertThat(Arrays.stream(pixels).distinct().count()).as("colours").isGreaterThan(10);
+    assertThat(
+            Arrays.stream(pixels)
+                .mapToObj(Color::new)
+                .filter(color -> color.getBlue() > color.getRed() + 100))
+        .as("pixels of the blue bars")
+        .hasSizeGreaterThan(500);
   }
 
   @Test
@@ -182,11 +184,8 @@ abstract class AcceptanceSuite {
 
       cli("sql", "--export", file.toString(), "SELECT * FROM orders");
 
-      try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:")) {
-        assertThat(
-                longs(duckdb, "SELECT unnest([count(*), sum(amount)::BIGINT]) FROM '" + file + "'"))
-            .containsExactly(300L, 45_150L);
-      }
+      assertThat(Jdbc.duckDb("SELECT unnest([count(*), sum(amount)::BIGINT]) FROM '" + file + "'"))
+          .containsExactly(300L, 45_150L);
     }
   }
 
@@ -248,7 +247,7 @@ abstract class AcceptanceSuite {
             "ada request DELETE " + ICEBERG_TABLE + " PERMISSION_DENIED")
         .anyMatch(line -> line.matches("ada query .*DELETE.* PERMISSION_DENIED"))
         // Neither the gateway's own commits nor the reconciler's polls.
-        .noneMatch(line -> line.matches("admin (write table|view (Table|Notebook)) .*"));
+        .noneMatch(line -> line.matches("admin (write table Table default.orders|view) .*"));
   }
 
   @Test
@@ -292,6 +291,33 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(120)
+  void shouldDeleteOrphanFiles() throws Exception {
+    String table = "/iceberg/v1/namespaces/default/tables/swept";
+    admin.sql("CREATE TABLE swept PRIMARY KEY (id) AS SELECT 1 AS id");
+    admin.sql(
+        "ALTER TABLE swept SET ('write.metadata.delete-after-commit.enabled' = 'true',"
+            + " 'write.metadata.previous-versions-max' = '1')");
+    try (WebPort catalog = WebPort.at(target.catalog(), adminToken)) {
+      String first = catalog.call("GET", table, null).at("/metadata/current-snapshot-id").asText();
+      admin.sql("TRUNCATE swept");
+      // An Iceberg client expires the first snapshot and leaves its files behind.
+      catalog.call(
+          "POST",
+          table,
+          """
+          {"requirements": [], "updates": [{"action": "remove-snapshots", "snapshot-ids": [%s]}]}"""
+              .formatted(first));
+    }
+    admin.sql("INSERT INTO swept VALUES (2)");
+
+    JsonNode result = admin.sql("VACUUM TABLE swept RETAIN 0 HOURS FORCE");
+
+    assertThat(result.at("/0/1").asInt()).as("data file, manifest and manifest list").isEqualTo(3);
+    assertThat(admin.sql("FROM swept")).hasToString("[[2]]");
+  }
+
+  @Test
   @Order(200)
   void shouldKeepHistoryGrantsAndUsageAcrossARestart() throws Exception {
     String sql = "SELECT count(DISTINCT md5(city || amount::VARCHAR)) FROM orders";
@@ -319,37 +345,29 @@ abstract class AcceptanceSuite {
   void shouldShowUsageByUserOriginClusterAndDay() throws Exception {
     Path file = folder.resolve("usage.csv");
 
-    try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:")) {
-      String usage = " FROM '" + file + "' WHERE day >= today() - 2 AND ";
-      // Her SELECT, her refused DELETE and her SHOW GRANTS.
-      Eventually.holds(
-          () -> {
-            target
-                .cli()
-                .and("sql", "--format", "csv", "SHOW USAGE")
-                .writeTo(file, "show the usage");
-            assertThat(
-                    longs(
-                        duckdb,
-                        "SELECT unnest([sum(queries), sum(failed_queries)])::BIGINT"
-                            + usage
-                            + "\"user\" = 'ada'"))
-                .containsExactly(3L, 1L);
-          });
-      assertThat(
-              longs(
-                  duckdb,
-                  "SELECT sum(queries)::BIGINT" + usage + "cluster = 'limited' AND origin = 'CLI'"))
-          .containsExactly(1L);
-      assertThat(
-              longs(
-                  duckdb,
-                  "SELECT unnest([sum(cpu_seconds) * 1e6, sum(bytes_scanned)])::BIGINT"
-                      + usage
-                      + "origin = 'DASHBOARD'"))
-          .hasSize(2)
-          .allMatch(total -> total > 0);
-    }
+    String usage = " FROM '" + file + "' WHERE day >= today() - 2 AND ";
+    // Her SELECT, her refused DELETE and her SHOW GRANTS.
+    Eventually.holds(
+        () -> {
+          target.cli().and("sql", "--format", "csv", "SHOW USAGE").writeTo(file, "show the usage");
+          assertThat(
+                  Jdbc.duckDb(
+                      "SELECT unnest([sum(queries), sum(failed_queries)])::BIGINT"
+                          + usage
+                          + "\"user\" = 'ada'"))
+              .containsExactly(3L, 1L);
+        });
+    assertThat(
+            Jdbc.duckDb(
+                "SELECT sum(queries)::BIGINT" + usage + "cluster = 'limited' AND origin = 'CLI'"))
+        .containsExactly(1L);
+    assertThat(
+            Jdbc.duckDb(
+                "SELECT unnest([sum(cpu_seconds) * 1e6, sum(bytes_scanned)])::BIGINT"
+                    + usage
+                    + "origin = 'DASHBOARD'"))
+        .hasSize(2)
+        .allMatch(total -> total > 0);
   }
 
   /** Runs the CLI; its output. */
@@ -383,19 +401,6 @@ abstract class AcceptanceSuite {
             + "?useEncryption=false&token="
             + adminToken
             + properties;
-    try (Connection connection = DriverManager.getConnection(url)) {
-      return longs(connection, sql);
-    }
-  }
-
-  private static List<Long> longs(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(sql)) {
-      List<Long> values = new ArrayList<>();
-      while (rows.next()) {
-        values.add(rows.getLong(1));
-      }
-      return values;
-    }
+    return Jdbc.longs(url, sql);
   }
 }
