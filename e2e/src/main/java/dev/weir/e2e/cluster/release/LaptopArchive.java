@@ -59,7 +59,6 @@ public final class LaptopArchive {
     Path launch = clone.resolve("local/src/main/launch");
     writer.copy(launch.resolve("weir"), name + "/weir");
     writer.copy(clone.resolve("kubectl-weir"), name + "/kubectl-weir");
-    writer.copy(clone.resolve("kubectl-weir"), name + "/kubectl-weir");
     writer.copy(clone.resolve("LICENSE"), name + "/LICENSE");
     writer.tree(clone.resolve("examples"), name + "/examples");
     String libraries = name + "/lib";
