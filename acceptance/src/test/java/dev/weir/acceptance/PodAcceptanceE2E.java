@@ -39,6 +39,24 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   }
 
   @Test
+  @Order(305)
+  void shouldStartNoWebComponentInTheWorker() {
+    assertThat(instantiatedClasses("web")).contains("dev.weir.web.search.SearchService");
+    assertThat(instantiatedClasses("worker"))
+        .contains("dev.weir.worker.run.Worker")
+        .doesNotContain("dev.weir.web.search.SearchService");
+  }
+
+  /** The classes that have instances in the JVM of a component. */
+  private List<String> instantiatedClasses(String component) {
+    return List.of(
+        pods.kubectl()
+            .and("exec", "deployment/shop-" + component, "--", "jcmd", "1", "GC.class_histogram")
+            .run("list the classes of " + component)
+            .split("\\s+"));
+  }
+
+  @Test
   @Tag("long")
   @Order(310)
   void shouldLoseNoWriteAndNoJobWhenEachPodRestartsUnderLoad() throws Exception {

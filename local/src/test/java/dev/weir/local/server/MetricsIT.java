@@ -42,7 +42,7 @@ class MetricsIT {
         .doesNotContain("secretive", "admin", "weir_wrong");
     assertThat(labels(answer.body()))
         .contains("state", "le")
-        .isSubsetOf("state", "le", "kind", "end");
+        .isSubsetOf("state", "le", "kind", "end", "log");
   }
 
   private static Set<String> labels(String metrics) {
