@@ -190,6 +190,31 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(65)
+  void shouldRunAWriteInTheBackground() throws Exception {
+    String printed =
+        cli(
+            "sql",
+            "--async",
+            "USE CLUSTER 'default'; CREATE TABLE copied PRIMARY KEY (id) AS FROM orders");
+
+    JsonNode job =
+        awaitJob(
+            JSON.createObjectNode()
+                .put(
+                    "id",
+                    printed
+                        .lines()
+                        .filter(line -> line.startsWith("job-"))
+                        .findFirst()
+                        .orElseThrow()));
+
+    assertThat(job.path("state").asText()).as("%s", job).isEqualTo("SUCCEEDED");
+    assertThat(job.path("message").asText()).isEmpty();
+    assertThat(admin.sql("SELECT sum(amount) FROM copied")).hasToString("[[45150]]");
+  }
+
+  @Test
   @Order(70)
   void shouldFindTablesAndDashboards() throws Exception {
     Eventually.holds(

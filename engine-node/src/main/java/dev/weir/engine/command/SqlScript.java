@@ -14,7 +14,17 @@ public final class SqlScript {
    * @param sql without its semicolon and the comments before and behind it
    * @param offset of its first UTF-16 unit in the script
    */
-  public record Statement(String sql, int offset) {}
+  public record Statement(String sql, int offset) {
+    /**
+     * Whether it is USE CLUSTER or SET cluster. Uses only the lexer: the CLI's class path lacks the
+     * libraries of the parser.
+     */
+    public boolean selectsCluster() {
+      SqlLexer lexer = new SqlLexer(new StatementText(sql));
+      Token first = lexer.next();
+      return (first.isWord("USE") || first.isWord("SET")) && lexer.next().isWord("CLUSTER");
+    }
+  }
 
   private SqlScript() {}
 

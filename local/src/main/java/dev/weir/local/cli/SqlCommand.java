@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandParser;
 import dev.weir.engine.command.SqlScript;
 import dev.weir.engine.command.SqlScript.Statement;
 import dev.weir.engine.command.StatementText;
@@ -174,15 +173,11 @@ final class SqlCommand implements Callable<Integer> {
     return status;
   }
 
-  private static boolean isUseCluster(String sql) {
-    return CommandParser.parse(sql).orElse(null) instanceof UseClusterCommand;
-  }
-
   private void submitAll(ApiClient client, String script, List<Statement> statements) {
     for (int i = 0; i < statements.size(); i++) {
       try {
         String sql = statements.get(i).sql();
-        if (isUseCluster(sql)) {
+        if (statements.get(i).selectsCluster()) {
           execute(client, sql);
         } else {
           System.out.println(submit(client, sql, true));
