@@ -66,7 +66,8 @@ public record JobAnswer(
         job.attempt(),
         job.attemptsMax(),
         job.progress().percent(),
-        job.progress().message(),
+        // The last progress message of a finished job would read as if it had stopped early.
+        job.state() == JobState.SUCCEEDED ? "" : job.progress().message(),
         file(job),
         job.error(),
         job.worker(),
