@@ -15,10 +15,15 @@ import (
 	"strconv"
 	"sync"
 	"syscall"
+	"time"
 )
 
 // inheritedMark is what the second run is told apart by.
 const inheritedMark = "--inherited"
+
+// connectTimeout stands in for the client's own, which has succeeded at the listener already. A Service may route a
+// connection to a pod that has just terminated, whose address drops packets.
+const connectTimeout = 5 * time.Second
 
 func main() {
 	log.SetFlags(log.LstdFlags | log.LUTC)
@@ -83,7 +88,7 @@ func serve(listener net.Listener, target string) {
 
 func relay(near *net.TCPConn, target string) {
 	defer near.Close()
-	dialed, err := net.Dial("tcp", target)
+	dialed, err := net.DialTimeout("tcp", target, connectTimeout)
 	if err != nil {
 		log.Print(err)
 		return

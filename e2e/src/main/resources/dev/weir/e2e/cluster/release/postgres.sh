@@ -13,4 +13,8 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
   echo "host all all all scram-sha-256" >>"$PGDATA/pg_hba.conf"
   [ "$POSTGRES_DB" = postgres ] || echo "CREATE DATABASE \"$POSTGRES_DB\"" | "$bin/postgres" --single -D "$PGDATA" postgres >/dev/null
 fi
-exec "$bin/postgres" -c listen_addresses='*' -c unix_socket_directories=/tmp
+# The official image has STOPSIGNAL SIGINT. After SIGTERM, PostgreSQL would wait for every pooled connection to close.
+"$bin/postgres" -c listen_addresses='*' -c unix_socket_directories=/tmp &
+server=$!
+trap 'kill -INT "$server"' TERM
+wait "$server" || wait "$server"
