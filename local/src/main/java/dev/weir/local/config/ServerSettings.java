@@ -177,7 +177,7 @@ public final class ServerSettings {
                     storage.region().orElse("us-east-1"),
                     bucket,
                     storage.prefix().orElse(""),
-                    storage.pathStyle().map(Boolean::parseBoolean).orElse(true),
+                    !storage.pathStyle().orElse("").equals("false"),
                     credentials));
   }
 

@@ -57,11 +57,14 @@ final class SettingsValidator {
   private void checkValues() {
     ServerConfig config = settings.config();
     match(PodEnvironment.META_MEMBER, config.meta().member(), ".+:\\d{1,5}", "HOST:PORT");
-    match(
-        PodEnvironment.STORAGE_PATH_STYLE,
-        config.storage().pathStyle(),
-        "(?i)true|false",
-        "true or false");
+    if (settings.role() != Role.ALL) {
+      // Standalone mode takes every value other than "false" as true.
+      match(
+          PodEnvironment.STORAGE_PATH_STYLE,
+          config.storage().pathStyle(),
+          "true|false",
+          "true or false");
+    }
     match(
         PodEnvironment.TLS,
         config.tls(),
