@@ -359,8 +359,10 @@ abstract class AcceptanceSuite {
     assertThat(admin.state(id)).isEqualTo("SUCCEEDED");
     Eventually.holds(this::assertAuditLog);
     try (WebPort ada = WebPort.at(target.web(), analystToken)) {
-      assertThat(ada.call("GET", "/api/v1/queries", null).findValuesAsText("sql"))
-          .containsExactly("DELETE FROM orders", "SELECT max(amount) FROM orders");
+      Eventually.holds(
+          () ->
+              assertThat(ada.call("GET", "/api/v1/queries", null).findValuesAsText("sql"))
+                  .containsExactly("DELETE FROM orders", "SELECT max(amount) FROM orders"));
       assertThat(ada.sql("SHOW GRANTS").toString()).contains("analysts", "SELECT");
     }
   }

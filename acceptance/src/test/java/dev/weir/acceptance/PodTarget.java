@@ -108,6 +108,8 @@ final class PodTarget implements Target {
   public void restart() {
     replace("gateway");
     replace("database");
+    // A web pod is unready while the database is down.
+    stack.awaitPods("web", 1);
   }
 
   /** Deletes the pods of a component and waits until their replacements are ready. */
