@@ -2,8 +2,8 @@ package dev.weir.engine.plan;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.query.SharedLoads;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.resolve.SharedLoads;
 import dev.weir.storage.StorageFailures;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.weir.engine.resolve;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.engine.query.SharedLoads;
 import dev.weir.storage.StorageFailures;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;

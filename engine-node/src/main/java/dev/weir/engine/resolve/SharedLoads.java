@@ -1,4 +1,4 @@
-package dev.weir.engine.query;
+package dev.weir.engine.resolve;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.weir.contracts.error.ErrorCode;
