@@ -55,6 +55,7 @@ import dev.weir.web.search.opensearch.OpenSearchIndex;
 import dev.weir.web.session.SessionService;
 import dev.weir.web.token.TokenService;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The web component: its services, wired over the ports. Thread-safe. */
@@ -82,6 +83,7 @@ public final class WebNode implements AutoCloseable {
   private final AuditService auditService;
 
   private final JobService jobs;
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   private WebNode(WebConfig config, Ports ports) {
     MetadataDatabase database = ports.database();
@@ -279,8 +281,12 @@ public final class WebNode implements AutoCloseable {
     return jobs;
   }
 
+  /** Idempotent. */
   @Override
   public void close() {
+    if (closed.getAndSet(true)) {
+      return;
+    }
     uses.close();
     search.close();
     thumbnails.close();

@@ -85,6 +85,11 @@ public final class MetadataComponent implements AutoCloseable {
     return history;
   }
 
+  /** Closes a user of these services before them, whatever else closes it. */
+  public void addDependent(AutoCloseable dependent) {
+    lifecycle.add(dependent);
+  }
+
   /** Writes the buffered history and audit entries. */
   public void flush() {
     history.flush();

@@ -37,6 +37,10 @@ public class Parts {
     this.role = role;
     this.parts = parts;
     this.web = web;
+    if (web != null) {
+      // The container disposes of beans in no defined order.
+      parts.metadata().addDependent(web);
+    }
   }
 
   /**
