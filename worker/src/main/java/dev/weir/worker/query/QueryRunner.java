@@ -19,6 +19,7 @@ import dev.weir.worker.notebook.CellRuns;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
+import dev.weir.worker.run.ResumableQuery;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Set;

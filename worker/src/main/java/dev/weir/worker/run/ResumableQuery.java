@@ -1,4 +1,4 @@
-package dev.weir.worker.query;
+package dev.weir.worker.run;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
@@ -7,7 +7,6 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.worker.run.Repeatable;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -98,12 +97,13 @@ public final class ResumableQuery {
    *
    * @throws WeirException UNAVAILABLE if no gateway can be reached
    */
-  boolean isSafeToResubmit() {
+  public boolean isSafeToResubmit() {
     return Repeatable.is(gateway, request)
         || (request.writeId() != null && DEDUPLICATED.contains(gateway.describe(request).kind()));
   }
 
-  static WeirException unknownOutcome() {
+  /** The error for a statement that may have committed and cannot be resubmitted. */
+  public static WeirException unknownOutcome() {
     return new WeirException(
         ErrorCode.COMMIT_STATE_UNKNOWN,
         "The statement was cut off, and whether it has changed data is not known.",
