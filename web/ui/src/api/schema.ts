@@ -683,6 +683,7 @@ export interface QueryStatus {
   stats: QueryStats;
   error?: Detail | null;
   submittedEpochMillis: number;
+  warnings: string[];
 }
 
 export type ReaderKind = "dashboard" | "notebook" | "report" | "query";

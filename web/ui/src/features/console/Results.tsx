@@ -9,6 +9,7 @@ import { CircleCheck, Copy } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
+import { Warnings } from '../../ui/Warnings.tsx';
 import { QueryProfile } from '../queries/QueryProfile.tsx';
 import { ExportMenu } from './ExportMenu.tsx';
 import { delimited } from './export.ts';
@@ -104,6 +105,7 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
         {result && <ExportButtons result={result} />}
       </div>
       {slow && run.status && <Progress run={run} onCancel={onCancel} />}
+      <Warnings warnings={run.warnings} />
       {failed && <Failure error={run.error} stale={result !== undefined} />}
       <div
         id="result-panel"

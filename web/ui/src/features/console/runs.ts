@@ -24,6 +24,8 @@ export interface Run {
   startedAt: number;
   status?: QueryStatus;
   error?: unknown;
+  /** Of all statements of the run that have succeeded. */
+  warnings?: string[];
   /** The last result that came whole. */
   result?: RunResult;
 }
@@ -89,7 +91,8 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
     const part = statements.length > 1 ? { at: i + 1, of: statements.length } : undefined;
     const submit = () =>
       submitQuery({ sql: statement, rowsMax, ...(cluster && { cluster }), ...(job && { async: true }) });
-    await runOne(tab, { sql, startedAt: Date.now(), ...(part && { part }) }, statement, submit);
+    const warnings = (i > 0 && runs.get(tab)?.warnings) || [];
+    await runOne(tab, { sql, startedAt: Date.now(), warnings, ...(part && { part }) }, statement, submit);
     if (latest.get(tab) !== began || runs.get(tab)?.error !== undefined) return;
     const result = runs.get(tab)?.result;
     if (result?.status.statementKind === 'USE CLUSTER') {
@@ -131,7 +134,10 @@ async function runOne(tab: string, begun: Run, statement: string, start: () => P
           ),
         );
     if (status.state !== 'SUCCEEDED') fail(failureOf(status));
-    else update({ result: await loadResult(status, run.sql, statement) });
+    else {
+      const warnings = [...new Set([...(run.warnings ?? []), ...(status.warnings ?? [])])];
+      update({ result: await loadResult(status, run.sql, statement), warnings });
+    }
   } catch (error) {
     fail(error);
   }

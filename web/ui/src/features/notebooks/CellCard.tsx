@@ -22,6 +22,7 @@ import {
 import { Markdown } from '../../ui/Markdown.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { Sql } from '../../ui/Sql.tsx';
+import { Warnings } from '../../ui/Warnings.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
 import { useOpenJob } from '../console/openJob.ts';
 import { progressWords } from '../console/progress.ts';
@@ -400,6 +401,7 @@ function QueryCell(props: CellProps) {
         <CommentButton {...props} />
         {editable && <CellTools {...props} />}
       </div>
+      <Warnings warnings={query.data?.status.warnings} />
       <div className={`cell-split ${query.data ? 'with-result' : ''}`}>
         <div className="cell-code">
           {editing ? (

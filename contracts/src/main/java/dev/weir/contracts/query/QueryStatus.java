@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param stats so far
  * @param error null unless the state is FAILED or CANCELLED
  * @param submittedEpochMillis when it came
+ * @param warnings about a statement that succeeded, for its user to read; empty for most
  */
 public record QueryStatus(
     String id,
@@ -29,4 +30,37 @@ public record QueryStatus(
     List<ResultColumn> columns,
     QueryStats stats,
     ErrorBody.@Nullable Detail error,
-    long submittedEpochMillis) {}
+    long submittedEpochMillis,
+    List<String> warnings) {
+
+  /** A status that an earlier version stored has no warnings. */
+  public QueryStatus {
+    warnings = warnings == null ? List.of() : List.copyOf(warnings);
+  }
+
+  /** A status without warnings. */
+  public QueryStatus(
+      String id,
+      String sql,
+      String principal,
+      Origin origin,
+      QueryState state,
+      @Nullable String statementKind,
+      List<ResultColumn> columns,
+      QueryStats stats,
+      ErrorBody.@Nullable Detail error,
+      long submittedEpochMillis) {
+    this(
+        id,
+        sql,
+        principal,
+        origin,
+        state,
+        statementKind,
+        columns,
+        stats,
+        error,
+        submittedEpochMillis,
+        List.of());
+  }
+}

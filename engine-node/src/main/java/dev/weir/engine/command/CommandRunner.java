@@ -65,5 +65,8 @@ public interface CommandRunner {
 
     /** Reports that the command only repeats a stored definition, so that it is not audited. */
     default void unchanged() {}
+
+    /** Adds a warning to the status of the statement, which is shown if the statement succeeds. */
+    default void warn(String warning) {}
   }
 }

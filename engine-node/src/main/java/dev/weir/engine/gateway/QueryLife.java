@@ -329,6 +329,11 @@ final class QueryLife implements AutoCloseable {
             }
 
             @Override
+            public void warn(String warning) {
+              query.warn(warning);
+            }
+
+            @Override
             public void unchanged() {
               query.use().auditAs(null);
             }

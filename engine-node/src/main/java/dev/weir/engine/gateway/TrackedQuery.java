@@ -28,6 +28,9 @@ final class TrackedQuery implements QueryHandle {
   /** Of a statement's text in its status. */
   private static final int SQL_CHARS_MAX = 10_000;
 
+  /** Further warnings are replaced by one that says so. */
+  private static final int WARNINGS_MAX = 100;
+
   private final QueryContext context;
   private final ClusterLimits limits;
   private final String shownSql;
@@ -35,6 +38,7 @@ final class TrackedQuery implements QueryHandle {
   private final StatementUse use;
   private final CountDownLatch end = new CountDownLatch(1);
   private final List<Consumer<QueryStatus>> listeners = new CopyOnWriteArrayList<>();
+  private final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
   private final Stopper stopper;
   private final Consumer<QueryStatus> ended;
 
@@ -117,6 +121,12 @@ final class TrackedQuery implements QueryHandle {
     columns = known;
   }
 
+  /** Adds a warning, unless an earlier attempt of the statement has added it. */
+  void warn(String warning) {
+    warnings.addIfAbsent(
+        warnings.size() < WARNINGS_MAX ? warning : "Further warnings are not shown.");
+  }
+
   /** Ends well. The query takes over the reference, when there is one. */
   void succeed(@Nullable StoredResult kept) {
     result = kept;
@@ -191,7 +201,8 @@ final class TrackedQuery implements QueryHandle {
         columns,
         meter.stats(),
         error,
-        context.submitted().toEpochMilli());
+        context.submitted().toEpochMilli(),
+        now == QueryState.SUCCEEDED ? warnings : List.of());
   }
 
   @Override

@@ -41,6 +41,7 @@ final class JobResultCommand implements Callable<Integer> {
           "./weir jobs show " + id + " tells how far it is.");
     }
     format.print(client, id, System.out);
+    Terminal.printWarnings(status);
     return 0;
   }
 }

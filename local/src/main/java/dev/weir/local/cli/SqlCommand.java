@@ -150,6 +150,7 @@ final class SqlCommand implements Callable<Integer> {
         System.out.print(printed ? format.separator() : "");
         printed = true;
         format.print(client, status.path("id").asText(), System.out);
+        Terminal.printWarnings(status);
       } catch (WeirException failure) {
         throw inScript(failure, script, statements, i);
       }

@@ -1,5 +1,6 @@
 package dev.weir.local.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ final class Terminal {
     if (failure.hint() != null) {
       System.err.println("  " + Suggestions.adapt(failure.hint(), command));
     }
+  }
+
+  /** Prints the warnings of a {@code QueryStatus} to standard error. */
+  static void printWarnings(JsonNode status) {
+    status.path("warnings").forEach(warning -> System.err.println("Warning: " + warning.asText()));
   }
 
   /** Replaces the progress line; does nothing when nobody watches. */

@@ -39,7 +39,8 @@ final class JobStatus {
           ended.columns(),
           ended.stats(),
           null,
-          job.createdEpochMillis());
+          job.createdEpochMillis(),
+          ended.warnings());
     }
     String sql = read(job.arguments(), JsonNode.class).path("sql").asText();
     return new QueryStatus(

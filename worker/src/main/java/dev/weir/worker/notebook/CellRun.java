@@ -95,7 +95,8 @@ public final class CellRun implements JobRun, AutoCloseable {
         status.columns(),
         status.stats(),
         status.error(),
-        status.submittedEpochMillis());
+        status.submittedEpochMillis(),
+        status.warnings());
   }
 
   private void tell(QueryState state, double percent, String message) {

@@ -1,0 +1,13 @@
+/** The warnings of a statement that succeeded. Results stored by earlier versions have none. */
+export function Warnings({ warnings = [] }: { warnings: readonly string[] | undefined }) {
+  if (warnings.length === 0) return null;
+  return (
+    <div className="warnings" role="status" aria-label="Warnings">
+      {warnings.map((warning) => (
+        <p key={warning} className="note">
+          <b className="warn">Warning:</b> {warning}
+        </p>
+      ))}
+    </div>
+  );
+}
