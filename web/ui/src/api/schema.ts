@@ -877,6 +877,7 @@ export interface RowsAnswer {
   columns: ResultColumn[];
   rows: unknown[][];
   truncated: boolean;
+  totalRows?: number | null;
   stats: QueryStats;
   queryId: string;
   freshness: Freshness;

@@ -13,6 +13,10 @@ import {
 export interface ResultData {
   columns: ResultColumn[];
   rows: unknown[][];
+  /** The query has more rows than these. */
+  truncated?: boolean;
+  /** Rows of the whole result when it is truncated; absent if they were not counted. */
+  totalRows?: number | null;
 }
 
 /** Where a column is, by name; names of SQL do not mind case. -1 when there is none. */

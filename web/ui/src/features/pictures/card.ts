@@ -24,8 +24,6 @@ const LINE_PX = 18;
 
 /** Rows for a chart, or why there are none. */
 export interface Answer extends ResultData {
-  /** There are more rows than these. */
-  truncated?: boolean;
   error?: string;
 }
 

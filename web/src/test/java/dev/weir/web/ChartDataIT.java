@@ -82,6 +82,29 @@ class ChartDataIT {
   }
 
   @Test
+  void shouldCountAllRowsOfATruncatedChartUnderItsFilters() throws IOException {
+    // Given a statement with a terminator
+    String dashboard =
+        TestingDashboards.onTime("On time").replace("ORDER BY day", "ORDER BY day; ");
+    node.dashboards().service().put(warehouse.ada(), "on-time", dashboard, OptionalLong.empty());
+    Map<String, FilterValue> week =
+        Map.of("day", new FilterValue(null, "2001-01-01", "2001-01-07"));
+
+    // When
+    JsonNode truncated =
+        MAPPER.readTree(
+            node.dashboards()
+                .charts()
+                .read(warehouse.ada(), "on-time", "days", new ChartDataRequest(week, null, null, 4))
+                .json());
+
+    // Then
+    assertThat(truncated.at("/rows")).hasSize(4);
+    assertThat(truncated.at("/totalRows").asLong()).isEqualTo(7);
+    assertThat(rows("days", week).at("/totalRows").isNull()).isTrue();
+  }
+
+  @Test
   void shouldAnswerAChartThatIsNotStoredYet() throws IOException {
     // Given
     String changed =

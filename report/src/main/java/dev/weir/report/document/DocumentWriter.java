@@ -78,6 +78,7 @@ public final class DocumentWriter {
     answer.set("columns", JSON.valueToTree(chart.columns()));
     answer.putRawValue("rows", new RawValue(chart.rows()));
     answer.put("truncated", chart.truncated());
+    answer.put("totalRows", chart.totalRows());
     if (chart.error() != null) {
       answer.put("error", chart.error());
     }

@@ -90,7 +90,8 @@ public final class ReportReader {
         QueryStatus status = query.getValue().await();
         ErrorBody.Detail error = status.error();
         if (status.state() == QueryState.SUCCEEDED) {
-          rows.put(query.getKey(), rows(status, query.getValue()));
+          QueryRequest request = Objects.requireNonNull(charts.queries().get(query.getKey()));
+          rows.put(query.getKey(), rows(request, status, query.getValue()));
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
         }
@@ -176,7 +177,7 @@ public final class ReportReader {
     return report.namespaceOrDefault() + "/" + report.getMetadata().getName();
   }
 
-  private static ChartRows rows(QueryStatus status, QueryHandle query) {
+  private ChartRows rows(QueryRequest request, QueryStatus status, QueryHandle query) {
     Limited out = new Limited();
     try {
       query.writeJsonRows(0, Integer.MAX_VALUE, out);
@@ -194,6 +195,7 @@ public final class ReportReader {
         status.columns(),
         out.kept.toString(StandardCharsets.UTF_8),
         status.stats().truncated(),
+        status.stats().truncated() ? RowCounter.count(gateway, request) : null,
         null);
   }
 

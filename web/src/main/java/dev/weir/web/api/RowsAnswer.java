@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param rows values in column order; integers beyond 2^53 and decimals are strings, dates and
  *     timestamps ISO 8601
  * @param truncated there are more rows than the limit
+ * @param totalRows of a truncated chart without the limit; null if complete or not counted
  * @param stats what the query took
  * @param queryId under which it is in the history
  * @param freshness how old the answer is
@@ -23,6 +24,7 @@ public record RowsAnswer(
     @Schema(type = SchemaType.ARRAY, description = "Arrays of values in column order.")
         List<List<@Nullable Object>> rows,
     boolean truncated,
+    @Nullable Long totalRows,
     QueryStats stats,
     String queryId,
     Freshness freshness) {}

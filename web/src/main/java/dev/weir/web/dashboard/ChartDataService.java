@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.dashboard.Chart;
@@ -18,6 +19,7 @@ import dev.weir.report.document.Document;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
+import dev.weir.report.rows.RowCounter;
 import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.Slug;
@@ -57,7 +59,7 @@ public final class ChartDataService {
     QueryRequest query = ChartQuery.of(caller, dashboard, chart, request);
     ContentKey key = dashboards.key(caller, slug);
     try {
-      EncodedRows rows = RowsEncoder.encode(gateway.run(query), Math.toIntExact(query.rowsMax()));
+      EncodedRows rows = run(query);
       health.succeeded(key, chart);
       return rows;
     } catch (WeirException e) {
@@ -78,7 +80,13 @@ public final class ChartDataService {
     Dashboard resource = ResourceParser.parseOne(Dashboard.class, "request", json);
     LoadedDashboard dashboard = LoadedDashboard.of(Slug.parse(slug), resource.getSpec());
     QueryRequest query = ChartQuery.of(caller, dashboard, chart, null);
-    return RowsEncoder.encode(gateway.run(query), Math.toIntExact(query.rowsMax()));
+    return run(query);
+  }
+
+  private EncodedRows run(QueryRequest query) {
+    QueryHandle result = gateway.run(query);
+    Long totalRows = result.status().stats().truncated() ? RowCounter.count(gateway, query) : null;
+    return RowsEncoder.encode(result, Math.toIntExact(query.rowsMax()), totalRows);
   }
 
   /**

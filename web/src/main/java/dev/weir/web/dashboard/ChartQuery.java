@@ -61,6 +61,14 @@ final class ChartQuery {
         request == null || !Boolean.TRUE.equals(request.refresh()));
   }
 
+  /**
+   * Rows to fetch for rendering a chart, as in the web app. The chart code applies {@code limit}
+   * itself: it counts categories of bars and slices of pies, which need the rows beyond it.
+   */
+  static int rowsToRender(Chart chart) {
+    return Math.max(ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
+  }
+
   private static List<TableFilter> filters(
       LoadedDashboard dashboard, Chart chart, @Nullable ChartDataRequest request) {
     Map<String, FilterValue> given =

@@ -46,9 +46,10 @@ final class DashboardReports implements ChartSource {
             link.append("&f.").append(step(name)).append('=').append(step(part.strip()));
           }
         });
-    ChartDataRequest request = new ChartDataRequest(values, asOf.toString(), null, null);
     Map<String, QueryRequest> queries = new LinkedHashMap<>();
     for (String chart : dashboard.statements().keySet()) {
+      int rowsMax = ChartQuery.rowsToRender(dashboard.chart(chart));
+      ChartDataRequest request = new ChartDataRequest(values, asOf.toString(), null, rowsMax);
       queries.put(chart, ChartQuery.of(caller, dashboard, chart, request));
     }
     ObjectNode spec = JSON.createObjectNode();

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a {@link dev.weir.web.api.RowsAnswer}: the gateway's rows are copied through as the bytes
@@ -33,12 +34,18 @@ public final class RowsEncoder {
 
   private RowsEncoder() {}
 
+  /** Encodes rows whose total was not counted. */
+  public static EncodedRows encode(QueryHandle handle, int rowsMax) {
+    return encode(handle, rowsMax, null);
+  }
+
   /**
    * @param handle of a query that succeeded
    * @param rowsMax rows that the query was allowed
+   * @param totalRows of a truncated result; null if complete or not counted
    * @throws WeirException RESULT_TOO_LARGE; QUERY_NOT_FOUND when the result has expired
    */
-  public static EncodedRows encode(QueryHandle handle, int rowsMax) {
+  public static EncodedRows encode(QueryHandle handle, int rowsMax, @Nullable Long totalRows) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(ANSWER_BYTES_MAX);
@@ -47,7 +54,8 @@ public final class RowsEncoder {
       out.write(COLUMNS.writeValueAsBytes(status.columns().toArray(ResultColumn[]::new)));
       text(out, ",\"rows\":");
       handle.writeJsonRows(0, rowsMax, out);
-      text(out, ",\"truncated\":" + stats.truncated() + ",\"stats\":");
+      text(out, ",\"truncated\":" + stats.truncated());
+      text(out, ",\"totalRows\":" + totalRows + ",\"stats\":");
       out.write(STATS.writeValueAsBytes(stats));
       text(out, ",\"queryId\":");
       out.write(MAPPER.writeValueAsBytes(handle.id()));

@@ -1,0 +1,59 @@
+package dev.weir.report.rows;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the rows of a query whose result was truncated, for "first N of M rows". Thread-safe. */
+public final class RowCounter {
+  /** The chart waits for the count, and is still correct without it. */
+  private static final long TIMEOUT_MILLIS = 5_000;
+
+  private RowCounter() {}
+
+  /**
+   * The number of rows that {@code query} returns without its row limit, for the same caller,
+   * filters and point in time.
+   *
+   * @return null if counting fails or times out, or if the statement cannot be a subquery; the
+   *     chart then reports more rows without their number
+   */
+  public static @Nullable Long count(QueryGateway gateway, QueryRequest query) {
+    QueryRequest counting =
+        new QueryRequest(
+            query.caller(),
+            "SELECT count(*) FROM (\n" + withoutTerminator(query.sql()) + "\n)",
+            query.parameters(),
+            query.filters(),
+            query.defaultNamespace(),
+            query.origin(),
+            query.cluster(),
+            query.asOf(),
+            TIMEOUT_MILLIS,
+            1,
+            query.useCache());
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    try {
+      gateway.run(counting).writeJsonRows(0, 1, json);
+    } catch (WeirException e) {
+      return null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    // One row of one number: [[15000]].
+    return Long.valueOf(json.toString(StandardCharsets.UTF_8).replaceAll("\\D", ""));
+  }
+
+  private static String withoutTerminator(String sql) {
+    int end = sql.length();
+    while (end > 0 && (sql.charAt(end - 1) == ';' || Character.isWhitespace(sql.charAt(end - 1)))) {
+      end--;
+    }
+    return sql.substring(0, end);
+  }
+}
