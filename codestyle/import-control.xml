@@ -84,8 +84,8 @@
     <subpackage name="picture">
       <allow pkg="(javax.imageio|com.dokar.quickjs|kotlin|kotlinx|com.github.weisj.jsvg|org.apache.pdfbox|de.rototor.pdfbox)" regex="true"/>
     </subpackage>
-    <subpackage name="document">
-      <allow pkg="org.dhatim.fastexcel"/>
+    <subpackage name="file">
+      <allow pkg="org.(apache.arrow|dhatim.fastexcel|duckdb)" regex="true"/>
     </subpackage>
   </subpackage>
 
@@ -169,9 +169,6 @@
     <allow pkg="dev.weir.(worker|crds|database|queue|report|storage)" regex="true"/>
     <!-- For the class that puts the node together. -->
     <allow pkg="org.apache.iceberg" local-only="true"/>
-    <subpackage name="export">
-      <allow pkg="org.(apache.arrow|dhatim.fastexcel|duckdb)" regex="true"/>
-    </subpackage>
     <subpackage name="report">
       <allow pkg="(jakarta.(activation|mail)|okhttp3|org.eclipse.angus.mail)" regex="true"/>
     </subpackage>

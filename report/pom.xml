@@ -5,7 +5,7 @@
   <artifactId>report</artifactId>
   <packaging>jar</packaging>
   <name>Weir: report</name>
-  <description>Pictures and documents from charts, without a browser.</description>
+  <description>Images and documents from charts, without a browser, and files from query results.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
@@ -17,6 +17,10 @@
     <dependency><groupId>com.github.weisj</groupId><artifactId>jsvg</artifactId></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId></dependency>
     <dependency><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-c-data</artifactId></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-vector</artifactId></dependency>
+    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-memory-netty</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -186,6 +186,11 @@ export interface DashboardAnswer {
   editable: boolean;
 }
 
+export interface DashboardPdfRequest {
+  filters?: Record<string, FilterValue> | null;
+  asOf?: string | null;
+}
+
 export interface DashboardSpec {
   charts: {
     columns?: {
@@ -1467,6 +1472,12 @@ export interface Operations {
     body: DescriptionRequest;
     answer: TableAnswer;
   };
+  'POST /dashboards/{slug}/charts/{chart}/csv': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: ChartDataRequest;
+    answer: undefined;
+  };
   'POST /dashboards/{slug}/charts/{chart}/data': {
     path: { chart: string; slug: string };
     query: undefined;
@@ -1496,6 +1507,12 @@ export interface Operations {
     query: undefined;
     body: GuestRequest;
     answer: GuestAnswer;
+  };
+  'POST /dashboards/{slug}/pdf': {
+    path: { slug: string };
+    query: undefined;
+    body: DashboardPdfRequest;
+    answer: undefined;
   };
   'POST /exports': {
     path: undefined;

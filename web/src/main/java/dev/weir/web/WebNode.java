@@ -34,6 +34,7 @@ import dev.weir.web.content.ContentIndex;
 import dev.weir.web.content.ContentShelf;
 import dev.weir.web.content.ContentWriter;
 import dev.weir.web.content.VisitLog;
+import dev.weir.web.dashboard.DashboardFiles;
 import dev.weir.web.dashboard.DashboardLibrary;
 import dev.weir.web.dashboard.Dashboards;
 import dev.weir.web.dashboard.LoadedDashboard;
@@ -66,6 +67,7 @@ public final class WebNode implements AutoCloseable {
   private final NotebookService notebooks;
   private final Reports reports;
   private final Thumbnails thumbnails;
+  private final DashboardFiles dashboardFiles;
   private final CatalogService catalog;
   private final TableService tables;
   private final UseCollector uses;
@@ -144,6 +146,12 @@ public final class WebNode implements AutoCloseable {
     this.thumbnails =
         dashboards.thumbnails(
             new DashboardLibrary(dashboardCache), catalog, reports.reader(), reports.writer());
+    this.dashboardFiles =
+        new DashboardFiles(
+            new DashboardLibrary(dashboardCache),
+            ports.gateway(),
+            reports.reader(),
+            reports.writer());
     this.tables = new TableService(catalog, ports.catalog(), ports.gateway(), visits, index, audit);
     this.home =
         new HomeService(
@@ -221,6 +229,10 @@ public final class WebNode implements AutoCloseable {
 
   public Thumbnails thumbnails() {
     return thumbnails;
+  }
+
+  public DashboardFiles dashboardFiles() {
+    return dashboardFiles;
   }
 
   public CatalogService catalog() {

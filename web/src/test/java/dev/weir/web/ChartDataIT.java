@@ -125,13 +125,6 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldWriteAChartAsAWorkbook() {
-    assertThat(
-            node.dashboards().charts().workbook(warehouse.ada(), "on-time", "total", null).bytes())
-        .startsWith('P', 'K');
-  }
-
-  @Test
   void shouldSayWhetherTheCacheAnswered() {
     // When
     boolean first = chart("total", null).cacheHit();

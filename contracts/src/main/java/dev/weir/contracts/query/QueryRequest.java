@@ -1,6 +1,8 @@
 package dev.weir.contracts.query;
 
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     process
  * @param writeId of all submissions with this id that change the rows of a table, at most one
  *     commits and the others return its count; null: every submission commits. Set by jobs only
+ * @param timeZone session time zone of a query: it decides {@code current_date} and every
+ *     conversion between TIMESTAMPTZ and a local date or time
  */
 public record QueryRequest(
     Caller caller,
@@ -38,9 +42,10 @@ public record QueryRequest(
     long rowsMax,
     boolean useCache,
     @Nullable String parameterRows,
-    @Nullable String writeId) {
+    @Nullable String writeId,
+    ZoneId timeZone) {
 
-  /** A statement that runs once. */
+  /** A statement that runs once, in UTC. */
   public QueryRequest(
       Caller caller,
       String sql,
@@ -66,7 +71,8 @@ public record QueryRequest(
         rowsMax,
         useCache,
         null,
-        null);
+        null,
+        ZoneOffset.UTC);
   }
 
   /** The plain case: no parameters, no filters, everything else by default. */
@@ -90,7 +96,8 @@ public record QueryRequest(
         rowsMax,
         useCache,
         parameterRows,
-        writeId);
+        writeId,
+        timeZone);
   }
 
   /** The same on another cluster. */
@@ -108,7 +115,8 @@ public record QueryRequest(
         rowsMax,
         useCache,
         parameterRows,
-        writeId);
+        writeId,
+        timeZone);
   }
 
   /** The same for each row of a file, see {@link #parameterRows}. */
@@ -126,7 +134,8 @@ public record QueryRequest(
         rowsMax,
         useCache,
         file,
-        writeId);
+        writeId,
+        timeZone);
   }
 
   /** The same with a {@link #writeId}. */
@@ -144,7 +153,8 @@ public record QueryRequest(
         rowsMax,
         useCache,
         parameterRows,
-        id);
+        id,
+        timeZone);
   }
 
   /** The same with {@code filters} instead of its own. */
@@ -162,6 +172,45 @@ public record QueryRequest(
         rowsMax,
         useCache,
         parameterRows,
-        writeId);
+        writeId,
+        timeZone);
+  }
+
+  /** The same in another session time zone. */
+  public QueryRequest withTimeZone(ZoneId zone) {
+    return new QueryRequest(
+        caller,
+        sql,
+        parameters,
+        filters,
+        defaultNamespace,
+        origin,
+        cluster,
+        asOf,
+        timeoutMillis,
+        rowsMax,
+        useCache,
+        parameterRows,
+        writeId,
+        zone.normalized());
+  }
+
+  /** The same with another {@link #rowsMax}. */
+  public QueryRequest withRowsMax(long limit) {
+    return new QueryRequest(
+        caller,
+        sql,
+        parameters,
+        filters,
+        defaultNamespace,
+        origin,
+        cluster,
+        asOf,
+        timeoutMillis,
+        limit,
+        useCache,
+        parameterRows,
+        writeId,
+        timeZone);
   }
 }

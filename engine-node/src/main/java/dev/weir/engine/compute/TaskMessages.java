@@ -18,6 +18,8 @@ import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.resolve.PinnedRelations;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,8 @@ final class TaskMessages {
             .setTimeoutMillis(
                 Math.max(1, Duration.between(Instant.now(), context.deadline()).toMillis()))
             .addAllRelations(PinnedRelations.of(task.resolution()))
-            .setExplainThreads(task.explainThreads());
+            .setExplainThreads(task.explainThreads())
+            .setTimeZone(request.timeZone().getId());
     request.filters().forEach(filter -> message.addFilters(message(filter)));
     if (request.asOf() != null) {
       message.setAsOfEpochMillis(request.asOf().toEpochMilli());
@@ -80,22 +83,23 @@ final class TaskMessages {
     TaskCaller caller = task.getCaller();
     QueryRequest request =
         new QueryRequest(
-            new Caller(
-                caller.getTenant(),
-                caller.getPrincipal(),
-                caller.getDisplayName(),
-                List.copyOf(caller.getRolesList()),
-                caller.getAdmin()),
-            task.getSql(),
-            TaskValues.values(task.getParametersList()),
-            task.getFiltersList().stream().map(TaskMessages::filter).toList(),
-            task.getDefaultNamespace(),
-            Origin.of(Origin.Kind.SYSTEM),
-            null,
-            task.hasAsOfEpochMillis() ? Instant.ofEpochMilli(task.getAsOfEpochMillis()) : null,
-            task.getTimeoutMillis(),
-            0,
-            false);
+                new Caller(
+                    caller.getTenant(),
+                    caller.getPrincipal(),
+                    caller.getDisplayName(),
+                    List.copyOf(caller.getRolesList()),
+                    caller.getAdmin()),
+                task.getSql(),
+                TaskValues.values(task.getParametersList()),
+                task.getFiltersList().stream().map(TaskMessages::filter).toList(),
+                task.getDefaultNamespace(),
+                Origin.of(Origin.Kind.SYSTEM),
+                null,
+                task.hasAsOfEpochMillis() ? Instant.ofEpochMilli(task.getAsOfEpochMillis()) : null,
+                task.getTimeoutMillis(),
+                0,
+                false)
+            .withTimeZone(task.hasTimeZone() ? ZoneId.of(task.getTimeZone()) : ZoneOffset.UTC);
     Instant now = Instant.now();
     return new QueryContext(
         task.getQueryId(),

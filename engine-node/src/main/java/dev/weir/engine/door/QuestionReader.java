@@ -16,6 +16,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +43,9 @@ final class QuestionReader {
               question.getTimeoutMillis(),
               question.getRowsMax(),
               question.getUseCache())
-          .withWriteId(question.hasWriteId() ? question.getWriteId() : null);
+          .withWriteId(question.hasWriteId() ? question.getWriteId() : null)
+          .withTimeZone(
+              question.hasTimeZone() ? ZoneId.of(question.getTimeZone()) : ZoneOffset.UTC);
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,

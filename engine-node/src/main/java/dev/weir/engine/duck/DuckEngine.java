@@ -107,7 +107,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
         "SET allowed_directories = " + SqlText.strings(folders),
         "SET enable_external_access = false",
         "SET allowed_configs = ['search_path', 'enable_profiling', 'enable_progress_bar', "
-            + "'enable_progress_bar_print', 'streaming_buffer_size', "
+            + "'enable_progress_bar_print', 'streaming_buffer_size', 'TimeZone', "
             + "'memory_limit', 'operator_memory_limit', 'max_temp_directory_size']",
         "SET lock_configuration = true");
   }

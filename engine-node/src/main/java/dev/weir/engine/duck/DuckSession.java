@@ -5,6 +5,7 @@ import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.TimeZones;
 import dev.weir.engine.lineage.QuerySources;
 import dev.weir.engine.plan.OrderedColumns;
 import dev.weir.engine.plan.StatementColumns;
@@ -13,9 +14,12 @@ import dev.weir.engine.query.SqlSession;
 import dev.weir.engine.sql.EditedText;
 import dev.weir.engine.sql.ParsedStatement;
 import dev.weir.engine.sql.SourceText;
+import dev.weir.engine.sql.SqlText;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -40,6 +44,7 @@ public final class DuckSession implements SqlSession {
   private ResourceBudget.@Nullable Claim claim;
   private boolean usable = true;
   private boolean closed;
+  private boolean zoned;
 
   DuckSession(
       DuckEngine engine,
@@ -137,6 +142,40 @@ public final class DuckSession implements SqlSession {
       } catch (SQLException e) {
         usable = false;
       }
+    }
+  }
+
+  /** Sets the session time zone until the session is closed. Called before it is prepared. */
+  void useTimeZone(ZoneId zone) {
+    if (zone.equals(ZoneOffset.UTC)) {
+      return;
+    }
+    zoned = true;
+    try {
+      setTimeZone(zone);
+    } catch (SQLException e) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The SQL engine does not support the time zone " + zone + ".",
+          "Use another IANA name for the same region, such as Europe/Vienna.",
+          e);
+    }
+  }
+
+  /** The connection is reused, so it must not keep the time zone. */
+  private void resetTimeZone() {
+    try {
+      if (zoned) {
+        setTimeZone(ZoneOffset.UTC);
+      }
+    } catch (SQLException e) {
+      usable = false;
+    }
+  }
+
+  private void setTimeZone(ZoneId zone) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET SESSION TimeZone = " + SqlText.string(TimeZones.engineName(zone)));
     }
   }
 
@@ -250,6 +289,7 @@ public final class DuckSession implements SqlSession {
         }
       } finally {
         releaseClaim();
+        resetTimeZone();
         giveBack();
       }
     } catch (SQLException e) {

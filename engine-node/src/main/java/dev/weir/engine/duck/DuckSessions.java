@@ -13,6 +13,7 @@ import dev.weir.engine.plan.PlannedTable;
 import dev.weir.engine.plan.StatementColumns;
 import dev.weir.engine.plan.StatementPlan;
 import dev.weir.engine.plan.TablePredicates;
+import dev.weir.engine.plan.ZonedPredicates;
 import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.query.SessionOpener;
 import dev.weir.engine.query.SqlSession;
@@ -318,7 +319,7 @@ public final class DuckSessions implements SessionOpener {
       String template = resolution.relations().isEmpty() ? null : sql.write();
       EditedText text = sql.pinned(statement, namespace);
       session = connect(statement, plan, text, template, namespace, files, hot);
-      return session;
+      return inTimeZone(session, context);
     } catch (WeirException e) {
       if (files != null && e.code() == ErrorCode.CORRUPT_DATA_FILE) {
         boolean ignored = files.doubt();
@@ -331,6 +332,16 @@ public final class DuckSessions implements SessionOpener {
           files.close();
         }
       }
+    }
+  }
+
+  private static DuckSession inTimeZone(DuckSession session, QueryContext context) {
+    try {
+      session.useTimeZone(context.request().timeZone());
+      return session;
+    } catch (WeirException e) {
+      session.close();
+      throw e;
     }
   }
 
@@ -347,6 +358,7 @@ public final class DuckSessions implements SessionOpener {
             context.request().parameters(),
             filters,
             policies::find);
+    ZonedPredicates.widen(predicates, resolution, context.request().timeZone());
     Map<RelationKey, PlannedTable> tables = new LinkedHashMap<>();
     resolution
         .relations()

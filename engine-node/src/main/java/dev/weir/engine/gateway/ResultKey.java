@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters their types and values
  * @param filters of the request
  * @param relations every relation with its pinned version and the hash of the caller's policy
- * @param scope tenant and default namespace
+ * @param scope tenant, default namespace and session time zone
  * @param rowsMax where the result is cut
  */
 record ResultKey(
@@ -53,7 +53,7 @@ record ResultKey(
         request.parameters().stream().map(ResultKey::text).toList(),
         request.filters(),
         relations,
-        context.caller().tenant() + "|" + context.defaultNamespace(),
+        context.caller().tenant() + "|" + context.defaultNamespace() + "|" + request.timeZone(),
         rowsMax);
   }
 

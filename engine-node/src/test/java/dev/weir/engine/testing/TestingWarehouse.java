@@ -25,6 +25,7 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.expressions.Literal;
 import org.apache.iceberg.inmemory.InMemoryFileIO;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.types.Conversions;
@@ -198,12 +199,11 @@ public final class TestingWarehouse implements AutoCloseable {
         || value.equals("NaN")) {
       return;
     }
-    String text =
-        column.type().typeId().name().startsWith("TIMESTAMP") ? value.replace(' ', 'T') : value;
-    bounds.put(
-        column.fieldId(),
-        Conversions.toByteBuffer(
-            column.type(), Conversions.fromPartitionString(column.type(), text)));
+    Object parsed =
+        column.type().typeId() == Type.TypeID.TIMESTAMP
+            ? Literal.of(value.replace(' ', 'T')).to(column.type()).value()
+            : Conversions.fromPartitionString(column.type(), value);
+    bounds.put(column.fieldId(), Conversions.toByteBuffer(column.type(), parsed));
   }
 
   /** The column's id as the writer takes it, with those of the fields inside of it. */

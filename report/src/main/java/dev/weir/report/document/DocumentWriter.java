@@ -19,34 +19,46 @@ public final class DocumentWriter {
   private static final int NAME_MAX = 80;
 
   private final Pictures pictures = new Pictures();
+  private final RowFiles rowFiles = new RowFiles();
 
   /** The report as a file that is named after its title. */
   public Document write(ReportRows report, ReportFormat format) {
-    byte[] bytes =
-        switch (format) {
-          case PNG -> pictures.png(pictures.draw(drawing(report, false)).getFirst());
-          case PDF -> pictures.pdf(pictures.draw(drawing(report, true)), report.title());
-          case HTML -> html(report).getBytes(StandardCharsets.UTF_8);
-          case CSV -> RowFiles.csv(report.charts().values().iterator().next());
-          case EXCEL -> RowFiles.excel(report);
-        };
     return switch (format) {
-      case PNG -> new Document(name(report, "png"), "image/png", bytes);
-      case PDF -> new Document(name(report, "pdf"), "application/pdf", bytes);
-      case HTML -> new Document(name(report, "html"), "text/html; charset=UTF-8", bytes);
-      case CSV -> new Document(name(report, "csv"), "text/csv; charset=UTF-8", bytes);
-      case EXCEL ->
-          new Document(
-              name(report, "xlsx"),
-              "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-              bytes);
+      case CSV -> rowFiles.csv(report, name(report, "csv"));
+      case EXCEL -> rowFiles.excel(report, name(report, "xlsx"));
+      case PNG -> {
+        List<Page> pages = pictures.draw(drawing(report, false));
+        yield rendered(report, "png", "image/png", pictures.png(pages.getFirst()));
+      }
+      case PDF -> {
+        List<Page> pages = pictures.draw(drawing(report, true));
+        yield rendered(report, "pdf", "application/pdf", pictures.pdf(pages, report.title()));
+      }
+      case HTML ->
+          rendered(
+              report,
+              "html",
+              "text/html; charset=UTF-8",
+              html(report).getBytes(StandardCharsets.UTF_8));
     };
+  }
+
+  private static Document rendered(ReportRows report, String ending, String type, byte[] bytes) {
+    return new Document(name(report, ending), type, bytes, report.failureNotices());
   }
 
   /** The upper part of a dashboard as a small PNG without a heading. */
   public byte[] thumbnail(ReportRows dashboard) {
     ReportRows plain =
-        new ReportRows("", "", "", dashboard.spec(), false, dashboard.charts(), dashboard.tables());
+        new ReportRows(
+            "",
+            "",
+            "",
+            dashboard.spec(),
+            false,
+            dashboard.charts(),
+            dashboard.tables(),
+            dashboard.zone());
     return pictures.thumbnail(pictures.draw(drawing(plain, false)).getFirst());
   }
 

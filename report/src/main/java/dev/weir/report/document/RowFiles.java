@@ -1,173 +1,125 @@
 package dev.weir.report.document;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.ExportFormat;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.report.file.FileOptions;
+import dev.weir.report.file.ResultFile;
+import dev.weir.report.file.RowSource;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.dhatim.fastexcel.Workbook;
-import org.dhatim.fastexcel.Worksheet;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
-/** Rows for spreadsheets. No text of a cell is ever run as a formula. Pure functions. */
+/** Writes the results behind a report as a CSV or Excel file, as exports do. Thread-safe. */
 final class RowFiles {
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String FORMULA = "=+@\t\r";
+  /** A document is held in memory until it is sent. */
+  private static final long FILE_BYTES_MAX = 128_000_000;
 
-  /** Spreadsheets keep so many digits of a number. */
-  private static final int DIGITS_MAX = 15;
+  /** Files that are written at a time; each has an SQL engine of its own. */
+  private static final int WRITERS_MAX = 2;
 
-  /** A cell of Excel holds no more. */
-  private static final int CELL_CHARS_MAX = 32_767;
+  /** Platform threads: native code would pin the carrier of a request's virtual thread. */
+  private final ExecutorService writers =
+      Executors.newFixedThreadPool(
+          WRITERS_MAX, Thread.ofPlatform().daemon().name("row-files").factory());
 
-  private static final String CUT = "… (cut: a cell of Excel holds no more)";
-
-  /** Before it, spreadsheets have no dates. */
-  private static final int FIRST_YEAR = 1901;
-
-  private RowFiles() {}
-
-  /** As the page's own export writes it: RFC 4180, with a byte order mark for Excel. */
-  static byte[] csv(ChartRows rows) {
-    StringBuilder text = new StringBuilder("\ufeff");
-    text.append(
-            rows.columns().stream()
-                .map(column -> field(column.name()))
-                .collect(Collectors.joining(",")))
-        .append("\r\n");
-    try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(rows.rows())) {
-      while (all.hasNext()) {
-        String separator = "";
-        for (JsonNode cell : all.next()) {
-          String written =
-              cell.isNull()
-                  ? ""
-                  : cell.isTextual() ? field(cell.textValue()) : quoted(cell.toString());
-          text.append(separator).append(written);
-          separator = ",";
-        }
-        text.append("\r\n");
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+  /** The only chart of the report as CSV. */
+  Document csv(ReportRows report, String name) {
+    ChartRows chart = report.charts().values().iterator().next();
+    return run(
+        () -> {
+          try (ResultFile file = ResultFile.create(FileOptions.report(report.zone()))) {
+            file.writeCsv(result(chart)::writeArrow);
+            return new Document(name, "text/csv; charset=UTF-8", read(file), omissions(report));
+          }
+        });
   }
 
-  private static String field(String text) {
-    boolean formula = !text.isEmpty() && FORMULA.indexOf(text.charAt(0)) >= 0;
-    return quoted(formula ? "'" + text : text);
+  /** A workbook with a sheet for each chart that has not failed. */
+  Document excel(ReportRows report, String name) {
+    Map<String, RowSource> sheets = new LinkedHashMap<>();
+    report
+        .charts()
+        .forEach(
+            (sheet, chart) -> {
+              if (chart.error() == null) {
+                sheets.put(sheet, result(chart)::writeArrow);
+              }
+            });
+    List<String> notices = new ArrayList<>(omissions(report));
+    if (report.charts().isEmpty()) {
+      notices.add("There is no chart or query with rows.");
+    }
+    return run(
+        () -> {
+          try (ResultFile file = ResultFile.create(FileOptions.report(report.zone()))) {
+            notices.addAll(file.writeWorkbook(sheets, List.copyOf(notices)));
+            return new Document(
+                name, ExportFormat.XLSX.mediaType(), read(file), List.copyOf(notices));
+          }
+        });
   }
 
-  private static String quoted(String text) {
-    return text.chars().anyMatch(c -> c == ',' || c == '"' || c == '\r' || c == '\n')
-        ? '"' + text.replace("\"", "\"\"") + '"'
-        : text;
+  /** Failed charts, and results that end at a row limit which the caller has asked for. */
+  private static List<String> omissions(ReportRows report) {
+    List<String> notices = new ArrayList<>(report.failureNotices());
+    report
+        .charts()
+        .forEach(
+            (name, chart) -> {
+              if (chart.error() == null && result(chart).status().stats().truncated()) {
+                long written = result(chart).status().stats().rowsReturned();
+                notices.add(name + ": " + chart.describeFirst(written) + ".");
+              }
+            });
+    return notices;
   }
 
-  /** A workbook with a sheet for each chart. */
-  static byte[] excel(ReportRows report) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (Workbook workbook = new Workbook(out, "Weir", "1.0")) {
-      for (Map.Entry<String, ChartRows> chart : report.charts().entrySet()) {
-        sheet(workbook.newWorksheet(chart.getKey()), chart.getValue());
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return out.toByteArray();
+  private static QueryHandle result(ChartRows chart) {
+    return Objects.requireNonNull(chart.result(), "the rows were read for rendering");
   }
 
-  private static void sheet(Worksheet sheet, ChartRows rows) throws IOException {
-    if (rows.error() != null) {
-      sheet.value(0, 0, rows.error());
-      return;
+  private static byte[] read(ResultFile file) throws IOException {
+    long bytes = Files.size(file.path());
+    if (bytes > FILE_BYTES_MAX) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          String.format(
+              Locale.ROOT,
+              "The file has %,d bytes; the limit for reports and chart downloads is %,d.",
+              bytes,
+              FILE_BYTES_MAX),
+          "Filter the rows, or export the query from the console, which has no such limit.");
     }
-    List<ResultColumn> columns = rows.columns();
-    for (int i = 0; i < columns.size(); i++) {
-      sheet.value(0, i, columns.get(i).name());
-      sheet.style(0, i).bold().set();
-    }
-    sheet.freezePane(0, 1);
-    int at = 1;
-    try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(rows.rows())) {
-      for (; all.hasNext(); at++) {
-        JsonNode row = all.next();
-        for (int i = 0; i < columns.size(); i++) {
-          cell(sheet, at, i, columns.get(i).type(), row.get(i));
-        }
-      }
-    }
+    return Files.readAllBytes(file.path());
   }
 
-  private static void cell(Worksheet sheet, int row, int column, String type, JsonNode cell) {
-    if (cell.isNull()) {
-      return;
-    }
-    if (cell.isBoolean()) {
-      sheet.value(row, column, cell.booleanValue());
-    } else if (cell.isNumber()) {
-      sheet.value(row, column, cell.numberValue());
-    } else if (!cell.isTextual()) {
-      sheet.value(row, column, cell.toString());
-    } else if (type.startsWith("DECIMAL") || type.endsWith("INT")) {
-      BigDecimal number = new BigDecimal(cell.textValue());
-      if (number.precision() <= DIGITS_MAX) {
-        sheet.value(row, column, number);
-      } else {
-        sheet.value(row, column, cell.textValue());
-      }
-    } else if (type.equals("DATE") || type.startsWith("TIMESTAMP")) {
-      time(sheet, row, column, cell.textValue());
-    } else {
-      sheet.value(row, column, fitted(cell.textValue()));
-    }
-  }
-
-  /** The text; one that is too long for a cell ends with a note that it was cut. */
-  private static String fitted(String text) {
-    return text.length() <= CELL_CHARS_MAX
-        ? text
-        : text.substring(0, CELL_CHARS_MAX - CUT.length()) + CUT;
-  }
-
-  private static void time(Worksheet sheet, int row, int column, String text) {
+  private Document run(Callable<Document> task) {
+    Future<Document> writing = writers.submit(task);
     try {
-      if (text.length() <= "2001-01-01".length()) {
-        LocalDate day = LocalDate.parse(text);
-        if (day.getYear() >= FIRST_YEAR) {
-          sheet.value(row, column, day);
-          sheet.style(row, column).format("yyyy-mm-dd").set();
-          return;
-        }
-      } else {
-        String iso = text.replace(' ', 'T');
-        LocalDateTime time =
-            iso.endsWith("Z")
-                ? OffsetDateTime.parse(iso).withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime()
-                : LocalDateTime.parse(iso);
-        if (time.getYear() >= FIRST_YEAR) {
-          sheet.value(row, column, time);
-          sheet.style(row, column).format("yyyy-mm-dd hh:mm:ss").set();
-          return;
-        }
+      return writing.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof WeirException known) {
+        throw known;
       }
-    } catch (DateTimeParseException e) {
-      // An infinite one, or beyond Java's years: the text says it.
+      throw new IllegalStateException("writing a file of rows has failed", e.getCause());
+    } catch (InterruptedException e) {
+      writing.cancel(true);
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "Writing the file was interrupted.", null, e);
     }
-    sheet.value(row, column, text);
   }
 }

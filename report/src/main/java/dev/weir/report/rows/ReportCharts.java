@@ -2,6 +2,7 @@ package dev.weir.report.rows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.QueryRequest;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -20,4 +21,12 @@ public record ReportCharts(
     String link,
     JsonNode spec,
     boolean flow,
-    Map<String, QueryRequest> queries) {}
+    Map<String, QueryRequest> queries) {
+
+  /** The same with queries that return all of their rows. */
+  ReportCharts withoutRowLimits() {
+    Map<String, QueryRequest> unlimited = new LinkedHashMap<>();
+    queries.forEach((name, query) -> unlimited.put(name, query.withRowsMax(0)));
+    return new ReportCharts(title, note, link, spec, flow, unlimited);
+  }
+}

@@ -12,18 +12,19 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.TimeZones;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.report.Recipient;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.crds.report.ReportSpec;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.weir.crds.report.WebhookType;
+import dev.weir.crds.schedule.Timetable;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the queries of a report as one person, all at the same moment of the data. Thread-safe. */
@@ -40,10 +42,12 @@ public final class ReportReader {
   /** Rows of a query on paper; more than anybody reads. */
   private static final int PAPER_ROWS = 1_000;
 
-  /** Rows of a query in a file for a program. */
-  private static final int FILE_ROWS = 100_000;
+  /** Rows in the message to a webhook of type Json, beside the complete file. */
+  private static final int WEBHOOK_ROWS = 100_000;
 
-  private static final int BYTES_MAX = 64 << 20;
+  /** Rows in a chat message. */
+  public static final int CHAT_ROWS = 10;
+
   private static final String CHART = "rows";
 
   /** The report shall rather come later than without the chart. */
@@ -55,7 +59,7 @@ public final class ReportReader {
           ErrorCode.INTERNAL.name());
 
   private static final DateTimeFormatter MOMENT =
-      DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm 'UTC'", Locale.UK).withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm", Locale.UK);
 
   private final QueryGateway gateway;
   private final ChartSource dashboards;
@@ -75,11 +79,46 @@ public final class ReportReader {
    * @throws InterruptedException the queries were stopped
    */
   public ReportRows read(Report report, Caller caller, Instant asOf) throws InterruptedException {
-    return read(charts(report, caller, asOf), asOf);
+    ReportSpec spec = report.getSpec();
+    ZonedDateTime time = asOf.atZone(zone(spec));
+    ReportCharts charts = charts(report, caller, time);
+    if (spec.format() != ReportFormat.CSV && spec.format() != ReportFormat.EXCEL) {
+      return read(charts, time);
+    }
+    int jsonRowsMax = charts.flow() && charts.queries().size() == 1 ? messageRows(spec) : 0;
+    return read(
+        charts.withoutRowLimits(),
+        time,
+        (request, result) -> ResultRows.forFile(gateway, request, result, jsonRowsMax));
   }
 
-  /** The same of charts that somebody has loaded. */
-  public ReportRows read(ReportCharts charts, Instant asOf) throws InterruptedException {
+  /** The time zone of a report: that of its schedule, and UTC without one. */
+  public static ZoneId zone(ReportSpec spec) {
+    return spec.schedule() == null
+        ? ZoneOffset.UTC
+        : Timetable.zone(spec.schedule().timeZone()).normalized();
+  }
+
+  private static int messageRows(ReportSpec spec) {
+    return spec.recipients().stream()
+        .map(Recipient::webhook)
+        .filter(Objects::nonNull)
+        .mapToInt(webhook -> webhook.type() == WebhookType.JSON ? WEBHOOK_ROWS : CHAT_ROWS)
+        .max()
+        .orElse(0);
+  }
+
+  /** The same of charts that are already loaded, for rendering. */
+  public ReportRows read(ReportCharts charts, ZonedDateTime asOf) throws InterruptedException {
+    return read(
+        charts, asOf, (request, result) -> ResultRows.forRendering(gateway, request, result));
+  }
+
+  private ReportRows read(
+      ReportCharts charts,
+      ZonedDateTime asOf,
+      BiFunction<QueryRequest, QueryHandle, ChartRows> rowsOf)
+      throws InterruptedException {
     SortedSet<String> tables = new TreeSet<>();
     Map<String, QueryHandle> queries = new LinkedHashMap<>();
     Map<String, ChartRows> rows = new LinkedHashMap<>();
@@ -91,7 +130,7 @@ public final class ReportReader {
         ErrorBody.Detail error = status.error();
         if (status.state() == QueryState.SUCCEEDED) {
           QueryRequest request = Objects.requireNonNull(charts.queries().get(query.getKey()));
-          rows.put(query.getKey(), rows(request, status, query.getValue()));
+          rows.put(query.getKey(), rowsOf.apply(request, query.getValue()));
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
         }
@@ -100,7 +139,7 @@ public final class ReportReader {
           throw failure;
         }
         first = first == null ? failure : first;
-        rows.put(query.getKey(), new ChartRows(List.of(), "[]", false, error.message()));
+        rows.put(query.getKey(), ChartRows.failed(error.message()));
       }
     } finally {
       // Those that nobody waits for any more; nothing happens to one that has ended.
@@ -112,15 +151,16 @@ public final class ReportReader {
     String note = charts.note().isEmpty() ? "" : charts.note() + " · ";
     return new ReportRows(
         charts.title(),
-        note + "data of " + MOMENT.format(asOf),
+        note + "data of " + MOMENT.format(asOf) + " " + TimeZones.engineName(asOf.getZone()),
         charts.link(),
         charts.spec(),
         charts.flow(),
         rows,
-        List.copyOf(tables));
+        List.copyOf(tables),
+        asOf.getZone());
   }
 
-  private ReportCharts charts(Report report, Caller caller, Instant asOf) {
+  private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
     ReportSpec spec = report.getSpec();
     ObjectRef dashboard = spec.content().dashboardRef();
     ObjectRef notebook = spec.content().notebookRef();
@@ -134,20 +174,20 @@ public final class ReportReader {
           spec,
           notebooks.load(caller, slug(report, notebook.name()), spec.content().filters(), asOf));
     }
-    boolean file = spec.format() == ReportFormat.CSV || spec.format() == ReportFormat.EXCEL;
     QueryRequest query =
         new QueryRequest(
-            caller,
-            Objects.requireNonNull(spec.content().sql()),
-            List.of(),
-            List.of(),
-            spec.namespace(),
-            new Origin(Origin.Kind.REPORT, name(report), null),
-            spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-            asOf,
-            0,
-            file ? FILE_ROWS : PAPER_ROWS,
-            true);
+                caller,
+                Objects.requireNonNull(spec.content().sql()),
+                List.of(),
+                List.of(),
+                spec.namespace(),
+                new Origin(Origin.Kind.REPORT, name(report), null),
+                spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
+                asOf.toInstant(),
+                0,
+                PAPER_ROWS,
+                true)
+            .withTimeZone(asOf.getZone());
     ObjectNode charts = JsonNodeFactory.instance.objectNode();
     charts
         .putArray("charts")
@@ -177,51 +217,10 @@ public final class ReportReader {
     return report.namespaceOrDefault() + "/" + report.getMetadata().getName();
   }
 
-  private ChartRows rows(QueryRequest request, QueryStatus status, QueryHandle query) {
-    Limited out = new Limited();
-    try {
-      query.writeJsonRows(0, Integer.MAX_VALUE, out);
-    } catch (IOException e) {
-      if (out.full) {
-        throw new WeirException(
-            ErrorCode.RESULT_TOO_LARGE,
-            "The rows of a report may have " + (BYTES_MAX >> 20) + " MB.",
-            "Aggregate in the query, or choose fewer columns.",
-            e);
-      }
-      throw new UncheckedIOException(e);
-    }
-    return new ChartRows(
-        status.columns(),
-        out.kept.toString(StandardCharsets.UTF_8),
-        status.stats().truncated(),
-        status.stats().truncated() ? RowCounter.count(gateway, request) : null,
-        null);
-  }
-
   private static WeirException failure(String chart, ErrorBody.@Nullable Detail error) {
     String where = chart.equals(CHART) ? "" : "Chart \"" + chart + "\": ";
     return error == null
         ? new WeirException(ErrorCode.CANCELLED, where + "the query was cancelled")
         : new WeirException(ErrorCode.valueOf(error.code()), where + error.message(), error.hint());
-  }
-
-  private static final class Limited extends OutputStream {
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-    private boolean full;
-
-    @Override
-    public void write(int one) throws IOException {
-      write(new byte[] {(byte) one}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      if (length > BYTES_MAX - kept.size()) {
-        full = true;
-        throw new IOException("no room");
-      }
-      kept.write(bytes, offset, length);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.report.rows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param flow as {@link ReportCharts#flow}
  * @param charts by name, in order
  * @param tables whose rows they show, {@code namespace.table}
+ * @param zone in which the queries ran and TIMESTAMPTZ values are shown
  */
 public record ReportRows(
     String title,
@@ -22,7 +24,16 @@ public record ReportRows(
     JsonNode spec,
     boolean flow,
     Map<String, ChartRows> charts,
-    List<String> tables) {
+    List<String> tables,
+    ZoneId zone) {
+
+  /** A sentence for each chart that has failed. */
+  public List<String> failureNotices() {
+    return charts.entrySet().stream()
+        .filter(chart -> chart.getValue().error() != null)
+        .map(chart -> chart.getKey() + " has failed: " + chart.getValue().error())
+        .toList();
+  }
 
   /** How many charts have failed. */
   public long failures() {

@@ -26,17 +26,18 @@ public final class RowCounter {
   public static @Nullable Long count(QueryGateway gateway, QueryRequest query) {
     QueryRequest counting =
         new QueryRequest(
-            query.caller(),
-            "SELECT count(*) FROM (\n" + withoutTerminator(query.sql()) + "\n)",
-            query.parameters(),
-            query.filters(),
-            query.defaultNamespace(),
-            query.origin(),
-            query.cluster(),
-            query.asOf(),
-            TIMEOUT_MILLIS,
-            1,
-            query.useCache());
+                query.caller(),
+                "SELECT count(*) FROM (\n" + withoutTerminator(query.sql()) + "\n)",
+                query.parameters(),
+                query.filters(),
+                query.defaultNamespace(),
+                query.origin(),
+                query.cluster(),
+                query.asOf(),
+                TIMEOUT_MILLIS,
+                1,
+                query.useCache())
+            .withTimeZone(query.timeZone());
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     try {
       gateway.run(counting).writeJsonRows(0, 1, json);

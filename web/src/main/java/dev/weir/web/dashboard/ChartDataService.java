@@ -1,34 +1,19 @@
 package dev.weir.web.dashboard;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.ResultColumn;
-import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
-import dev.weir.crds.report.ReportFormat;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.database.ContentKey;
-import dev.weir.report.document.Document;
-import dev.weir.report.document.DocumentWriter;
-import dev.weir.report.rows.ChartRows;
-import dev.weir.report.rows.ReportRows;
 import dev.weir.report.rows.RowCounter;
 import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.Slug;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.rows.RowsEncoder;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Rights are the gateway's business, for it runs each query as the caller. Thread-safe.
  */
 public final class ChartDataService {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final DashboardLibrary dashboards;
   private final QueryGateway gateway;
   private final ContentHealth health;
-  private final DocumentWriter documents = new DocumentWriter();
 
   public ChartDataService(DashboardLibrary dashboards, QueryGateway gateway, ContentHealth health) {
     this.dashboards = dashboards;
@@ -87,34 +69,5 @@ public final class ChartDataService {
     QueryHandle result = gateway.run(query);
     Long totalRows = result.status().stats().truncated() ? RowCounter.count(gateway, query) : null;
     return RowsEncoder.encode(result, Math.toIntExact(query.rowsMax()), totalRows);
-  }
-
-  /**
-   * The rows of a chart as a workbook.
-   *
-   * @param request null: nothing is set
-   * @throws WeirException as {@link #read}
-   */
-  public Document workbook(
-      Caller caller, String slug, String chartName, @Nullable ChartDataRequest request) {
-    Chart chart = dashboards.load(caller, slug).parsed().chart(chartName);
-    ChartRows rows = rows(read(caller, slug, chartName, request));
-    String title = chart.title() == null ? chart.name() : chart.title();
-    return documents.write(
-        new ReportRows(
-            title, "", "", MissingNode.getInstance(), true, Map.of(chart.name(), rows), List.of()),
-        ReportFormat.EXCEL);
-  }
-
-  private static ChartRows rows(EncodedRows answer) {
-    try {
-      JsonNode tree = JSON.readTree(answer.json());
-      List<ResultColumn> columns =
-          JSON.convertValue(tree.path("columns"), new TypeReference<List<ResultColumn>>() {});
-      return new ChartRows(
-          columns, tree.path("rows").toString(), tree.path("truncated").asBoolean(), null);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -55,7 +55,7 @@ final class ChartQuery {
         dashboard.spec().namespace(),
         new Origin(Origin.Kind.DASHBOARD, dashboard.slug().label(), chart.name()),
         cluster == null ? null : cluster.name(),
-        asOf(request),
+        asOf(request == null ? null : request.asOf()),
         0,
         rowsMax(chart, request),
         request == null || !Boolean.TRUE.equals(request.refresh()));
@@ -88,16 +88,17 @@ final class ChartQuery {
     return all;
   }
 
-  private static @Nullable Instant asOf(@Nullable ChartDataRequest request) {
-    if (request == null || request.asOf() == null || request.asOf().isBlank()) {
+  /** The field {@code asOf} of a request; null: now. */
+  static @Nullable Instant asOf(@Nullable String text) {
+    if (text == null || text.isBlank()) {
       return null;
     }
     try {
-      return Instant.parse(request.asOf().trim());
+      return Instant.parse(text.trim());
     } catch (DateTimeParseException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'asOf' is not an instant: " + request.asOf(),
+          "'asOf' is not an instant: " + text,
           "Write it as 2026-11-21T09:41:07Z.",
           e);
     }

@@ -13,11 +13,15 @@ import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.api.FilterValue;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Dashboards as reports show them: every chart with the query that the page would send. */
 final class DashboardReports implements ChartSource {
@@ -31,26 +35,52 @@ final class DashboardReports implements ChartSource {
   }
 
   @Override
-  public ReportCharts load(Caller caller, String slug, Map<String, String> filters, Instant asOf) {
+  public ReportCharts load(
+      Caller caller, String slug, Map<String, String> filters, ZonedDateTime asOf) {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
+    Map<String, FilterValue> given = new LinkedHashMap<>();
+    filters.forEach(
+        (name, text) ->
+            given.put(name, value(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
+    return charts(caller, dashboard, given, asOf);
+  }
+
+  /**
+   * The charts of a dashboard under the given filter values; other filters have their defaults.
+   * Relative dates are resolved once, so that the queries, the note and the link agree.
+   */
+  static ReportCharts charts(
+      Caller caller,
+      LoadedDashboard dashboard,
+      Map<String, FilterValue> given,
+      ZonedDateTime asOf) {
+    given.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
+    String instant = asOf.toInstant().toString();
     Map<String, FilterValue> values = new LinkedHashMap<>();
     List<String> notes = new ArrayList<>();
-    StringBuilder link = new StringBuilder("/d/" + step(slug) + "?asof=" + step(asOf.toString()));
-    filters.forEach(
-        (name, text) -> {
-          Filter filter = dashboard.filter(name, ErrorCode.BAD_REQUEST);
-          values.put(name, value(filter, text));
-          notes.add((filter.title() == null ? name : filter.title()) + ": " + text);
-          for (String part :
-              filter.type() == FilterType.VALUES ? text.split(",") : new String[] {text}) {
-            link.append("&f.").append(step(name)).append('=').append(step(part.strip()));
-          }
-        });
+    StringBuilder link =
+        new StringBuilder("/d/" + step(dashboard.slug().text()) + "?asof=" + step(instant));
+    for (Filter filter : dashboard.filters().values()) {
+      FilterValue chosen =
+          Objects.requireNonNullElse(given.get(filter.name()), FilterValues.initial(filter));
+      FilterValue value = withFixedDates(filter, chosen, asOf.toLocalDate());
+      values.put(filter.name(), value);
+      List<String> parts = linkValues(filter, value);
+      if (!parts.isEmpty()) {
+        notes.add(
+            Objects.requireNonNullElse(filter.title(), filter.name()) + ": " + text(filter, value));
+      } else if (given.containsKey(filter.name())) {
+        // An empty value lifts the filter's default.
+        parts = List.of("");
+      }
+      parts.forEach(part -> link.append("&f.").append(step(filter.name()) + "=" + step(part)));
+    }
     Map<String, QueryRequest> queries = new LinkedHashMap<>();
     for (String chart : dashboard.statements().keySet()) {
       int rowsMax = ChartQuery.rowsToRender(dashboard.chart(chart));
-      ChartDataRequest request = new ChartDataRequest(values, asOf.toString(), null, rowsMax);
-      queries.put(chart, ChartQuery.of(caller, dashboard, chart, request));
+      ChartDataRequest request = new ChartDataRequest(values, instant, null, rowsMax);
+      queries.put(
+          chart, ChartQuery.of(caller, dashboard, chart, request).withTimeZone(asOf.getZone()));
     }
     ObjectNode spec = JSON.createObjectNode();
     spec.set("charts", JSON.valueToTree(dashboard.spec().charts()));
@@ -58,6 +88,45 @@ final class DashboardReports implements ChartSource {
     spec.set("tabs", JSON.valueToTree(dashboard.spec().tabs()));
     return new ReportCharts(
         dashboard.spec().title(), String.join(" · ", notes), link.toString(), spec, false, queries);
+  }
+
+  private static FilterValue withFixedDates(Filter filter, FilterValue value, LocalDate today) {
+    return filter.type() == FilterType.DATE_RANGE
+        ? new FilterValue(value.values(), fixed(value.min(), today), fixed(value.max(), today))
+        : value;
+  }
+
+  private static @Nullable Object fixed(@Nullable Object bound, LocalDate today) {
+    return bound instanceof String text
+        ? RelativeDay.parse(text.strip(), today).map(LocalDate::toString).orElse(text)
+        : bound;
+  }
+
+  /** As {@code urlState.ts} of the web app writes them; empty if the value restricts nothing. */
+  private static List<String> linkValues(Filter filter, FilterValue value) {
+    if (filter.type() != FilterType.VALUES) {
+      return value.min() == null && value.max() == null ? List.of() : List.of(text(filter, value));
+    }
+    return value.values() == null
+        ? List.of()
+        : value.values().stream().map(DashboardReports::linkValue).toList();
+  }
+
+  private static String linkValue(@Nullable Object value) {
+    if (value == null) {
+      return "\\N";
+    }
+    String text = value.toString();
+    if (text.isEmpty()) {
+      return "\\0";
+    }
+    return text.startsWith("\\") ? "\\=" + text : text;
+  }
+
+  private static String text(Filter filter, FilterValue value) {
+    return filter.type() == FilterType.VALUES && value.values() != null
+        ? value.values().stream().map(String::valueOf).collect(Collectors.joining(","))
+        : Objects.toString(value.min(), "") + BETWEEN + Objects.toString(value.max(), "");
   }
 
   /** {@code ORD,JFK}, or {@code 10..20} with either end left out. */

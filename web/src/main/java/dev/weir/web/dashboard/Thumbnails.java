@@ -14,6 +14,8 @@ import dev.weir.web.catalog.CatalogService;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,8 +133,9 @@ public final class Thumbnails implements AutoCloseable {
     List<String> tables = dashboard.summary().relations();
     byte[] png = {};
     try {
+      ZonedDateTime asOf = now.atZone(ZoneOffset.UTC);
       ReportRows rows =
-          reader.read(charts.load(caller, dashboard.key().slug(), Map.of(), now), now);
+          reader.read(charts.load(caller, dashboard.key().slug(), Map.of(), asOf), asOf);
       // What the queries have read is surer than what was noted when the dashboard was stored.
       tables = rows.tables();
       if (rows.failures() == 0 && catalog.mayRead(caller, tables, false)) {

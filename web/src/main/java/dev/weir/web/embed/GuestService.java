@@ -47,7 +47,7 @@ public final class GuestService {
           "https?://(\\*\\.)?[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?(:\\d{1,5})?");
 
   private static final Pattern PARTS =
-      Pattern.compile("/charts/[^/]+/(data|excel)|/filters/[^/]+/options");
+      Pattern.compile("/charts/[^/]+/(data|csv|excel)|/pdf|/filters/[^/]+/options");
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final GuestTokenRepository tokens;

@@ -20,6 +20,7 @@ import dev.weir.crds.notebook.CellChart;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.notebook.Parameter;
+import dev.weir.crds.notebook.ParameterType;
 import dev.weir.crds.validation.Suggestion;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
@@ -31,7 +32,7 @@ import dev.weir.web.content.ContentWriter;
 import dev.weir.web.content.Slug;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ final class NotebookReports implements ChartSource {
   }
 
   @Override
-  public ReportCharts load(Caller caller, String slug, Map<String, String> values, Instant asOf) {
+  public ReportCharts load(
+      Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
     StoredContent stored =
         notebooks
             .find(caller.tenant(), slug)
@@ -88,8 +90,21 @@ final class NotebookReports implements ChartSource {
         values.entrySet().stream()
             .map(value -> value.getKey() + ": " + value.getValue())
             .collect(Collectors.joining(" · "));
-    String link = "/n/" + URLEncoder.encode(slug, StandardCharsets.UTF_8);
-    return new ReportCharts(spec.title(), note, link, charts, true, queries);
+    return new ReportCharts(spec.title(), note, link(slug, spec), charts, true, queries);
+  }
+
+  /** Defaults are in the link too, because they may be edited after the report was sent. */
+  private static String link(String slug, NotebookSpec spec) {
+    String query =
+        spec.parameters().stream()
+            .filter(each -> each.initial() != null || each.type() != ParameterType.TEXT)
+            .map(each -> "p." + each.name() + "=" + encode(Objects.toString(each.initial(), "")))
+            .collect(Collectors.joining("&"));
+    return "/n/" + encode(slug) + (query.isEmpty() ? "" : "?" + query);
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   /** Adds a chart for each cell that shows something; their queries, by name of chart. */
@@ -144,20 +159,21 @@ final class NotebookReports implements ChartSource {
       NotebookSpec spec,
       Cell cell,
       Predicate<String> tables,
-      Instant asOf) {
+      ZonedDateTime asOf) {
     CellStatement statement = CellStatement.of(spec, cell, tables);
     return new QueryRequest(
-        caller,
-        statement.sql(),
-        statement.parameters(),
-        List.of(),
-        spec.namespace(),
-        new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name()),
-        spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-        asOf,
-        0,
-        CellStatement.ROWS_MAX,
-        true);
+            caller,
+            statement.sql(),
+            statement.parameters(),
+            List.of(),
+            spec.namespace(),
+            new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name()),
+            spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
+            asOf.toInstant(),
+            0,
+            CellStatement.ROWS_MAX,
+            true)
+        .withTimeZone(asOf.getZone());
   }
 
   /** Also one that is broken: the report then says why in its place. */

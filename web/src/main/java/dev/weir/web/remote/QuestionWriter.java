@@ -28,7 +28,8 @@ final class QuestionWriter {
             .setOrigin(source(request.origin()))
             .setTimeoutMillis(request.timeoutMillis())
             .setRowsMax(request.rowsMax())
-            .setUseCache(request.useCache());
+            .setUseCache(request.useCache())
+            .setTimeZone(request.timeZone().getId());
     request.parameters().forEach(value -> question.addParameters(value(value)));
     request.filters().forEach(filter -> question.addFilters(filter(filter)));
     if (request.defaultNamespace() != null) {

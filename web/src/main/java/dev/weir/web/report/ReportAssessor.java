@@ -17,7 +17,8 @@ import dev.weir.report.rows.ChartSource;
 import dev.weir.web.chart.QueryChecks;
 import dev.weir.web.content.Assessment;
 import dev.weir.web.content.Slug;
-import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -91,7 +92,7 @@ final class ReportAssessor {
               caller,
               new Slug(slug.namespace(), shown.name()).text(),
               content.filters(),
-              Instant.now());
+              ZonedDateTime.now(ZoneOffset.UTC));
       return List.of();
     } catch (WeirException e) {
       return switch (e.code()) {

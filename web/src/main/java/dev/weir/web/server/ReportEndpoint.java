@@ -1,6 +1,5 @@
 package dev.weir.web.server;
 
-import dev.weir.report.document.Document;
 import dev.weir.web.api.JobAnswer;
 import dev.weir.web.api.ReportAnswer;
 import dev.weir.web.api.ReportSummary;
@@ -132,13 +131,6 @@ public class ReportEndpoint {
       content =
           @Content(mediaType = ANY, schema = @Schema(type = SchemaType.STRING, format = "binary")))
   public Response file(@Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    Document document = reports.file(Callers.of(request), slug);
-    return Response.ok(document.bytes(), document.type())
-        .header("Content-Disposition", "attachment; filename=\"" + ascii(document.name()) + "\"")
-        .build();
-  }
-
-  private static String ascii(String name) {
-    return name.replaceAll("[^\\w.-]", "_");
+    return DocumentResponse.of(reports.file(Callers.of(request), slug));
   }
 }

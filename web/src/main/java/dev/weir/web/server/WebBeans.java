@@ -16,6 +16,7 @@ import dev.weir.web.catalog.TableService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.dashboard.ChartDataService;
+import dev.weir.web.dashboard.DashboardFiles;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.Thumbnails;
@@ -80,6 +81,12 @@ public class WebBeans {
   @Singleton
   Thumbnails thumbnails(WebNode node) {
     return node.thumbnails();
+  }
+
+  @Produces
+  @Singleton
+  DashboardFiles dashboardFiles(WebNode node) {
+    return node.dashboardFiles();
   }
 
   @Produces

@@ -13,6 +13,8 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
+import dev.weir.report.file.FileOptions;
+import dev.weir.report.file.ResultFile;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.result.KeptResults;
 import dev.weir.worker.query.QueryOfJob;
@@ -21,18 +23,11 @@ import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.ResumableQuery;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs a query and keeps its whole result as one file. The rows go from the gateway to the file as
@@ -101,60 +96,19 @@ public final class ExportRunner implements JobHandler {
   }
 
   private long keep(String job, QueryHandle query, ExportFormat format) throws IOException {
-    Path folder = Files.createTempDirectory("weir-export");
-    try {
-      Path file = folder.resolve("result");
-      write(query, format, file);
-      long bytes = Files.size(file);
+    try (ResultFile file = ResultFile.create(FileOptions.EXPORT)) {
+      switch (format) {
+        case CSV -> file.writeCsv(query::writeArrow);
+        case PARQUET -> file.writeParquet(query::writeArrow);
+        case XLSX -> {
+          List<String> unused = file.writeWorkbook(Map.of("Rows", query::writeArrow), List.of());
+        }
+      }
+      long bytes = Files.size(file.path());
       KeptResults kept = results.get();
-      kept.moveFile(job, file);
+      kept.moveFile(job, file.path());
       kept.sweep(Instant.now());
       return bytes;
-    } finally {
-      delete(folder);
-    }
-  }
-
-  private static void write(QueryHandle query, ExportFormat format, Path file) throws IOException {
-    Pipe pipe = Pipe.open();
-    FutureTask<Boolean> sending = new FutureTask<>(() -> send(query, pipe));
-    Thread.ofPlatform().daemon().name("export-rows").start(sending);
-    try (InputStream rows = Channels.newInputStream(pipe.source())) {
-      ResultFile.write(rows, format, file);
-    } catch (IOException e) {
-      throw sending.state() == FutureTask.State.FAILED
-          ? new IOException(sending.exceptionNow())
-          : e;
-    }
-    requireWhole(sending);
-  }
-
-  private static boolean send(QueryHandle query, Pipe pipe) throws IOException {
-    try (OutputStream out = Channels.newOutputStream(pipe.sink())) {
-      query.writeArrow(out);
-    }
-    return true;
-  }
-
-  /** Rows that break off look like the end of a result to who reads them. */
-  private static void requireWhole(FutureTask<Boolean> sending) throws IOException {
-    try {
-      boolean unused = sending.get();
-    } catch (ExecutionException e) {
-      throw new IOException(e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(e);
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    List<Path> deepestFirst;
-    try (Stream<Path> found = Files.walk(folder)) {
-      deepestFirst = found.toList().reversed();
-    }
-    for (Path each : deepestFirst) {
-      Files.deleteIfExists(each);
     }
   }
 }

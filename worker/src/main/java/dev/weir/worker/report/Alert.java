@@ -5,47 +5,151 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.report.AlertCondition;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a condition.
+ * The outcome of a condition.
  *
- * @param holds whether the figure is out of bounds
+ * @param holds whether the value of any row is out of bounds
  * @param text the same for people, {@code 0.34, above 0.3}
  */
 record Alert(boolean holds, String text) {
+  /** Rows that the query of a condition may return. */
+  static final int ROWS_MAX = 100_000;
+
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int DIGITS = 4;
+  private static final Pattern NUMERIC =
+      Pattern.compile("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]+\\)");
 
   /**
-   * Compares the first cell of {@code rows}.
+   * Checks the result of the condition's query.
    *
-   * @throws WeirException TYPE_MISMATCH when it is no number
+   * @throws WeirException RESULT_TOO_LARGE when it is truncated, so that rows would go unchecked
    */
-  static Alert of(AlertCondition condition, String rows) {
-    JsonNode cell;
+  static Alert of(AlertCondition condition, QueryHandle result) {
+    QueryStatus status = result.status();
+    if (status.stats().truncated()) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          String.format(
+              Locale.ROOT,
+              "The condition's query returns more than %,d rows, the most that are checked.",
+              status.stats().rowsReturned()),
+          "Aggregate in the query, for example with max() or min().");
+    }
+    ByteArrayOutputStream rows = new ByteArrayOutputStream();
     try {
-      cell = JSON.readTree(rows).path(0).path(0);
+      result.writeJsonRows(0, ROWS_MAX, rows);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return of(condition, status.columns(), rows.toString(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Compares the numeric column of every row. NULL is skipped.
+   *
+   * @param rows JSON
+   * @throws WeirException TYPE_MISMATCH when a value is no number, or several columns are numeric
+   */
+  static Alert of(AlertCondition condition, List<ResultColumn> columns, String rows) {
+    int column = valueColumn(columns);
+    JsonNode all;
+    try {
+      all = JSON.readTree(rows);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("rows are not JSON", e);
     }
-    if (cell.isMissingNode() || cell.isNull()) {
+    Alert shown = null;
+    int shownRow = 0;
+    int holding = 0;
+    for (int row = 0; row < all.size(); row++) {
+      JsonNode cell = all.get(row).get(column);
+      if (cell.isNull()) {
+        continue;
+      }
+      Alert alert = compare(condition, cell, all.size() == 1 ? "" : " in row " + (row + 1));
+      if (shown == null || (alert.holds() && !shown.holds())) {
+        shown = alert;
+        shownRow = row + 1;
+      }
+      holding += alert.holds() ? 1 : 0;
+    }
+    if (shown == null) {
       return new Alert(false, "no figure");
     }
-    BigDecimal figure = number(cell);
-    BigDecimal threshold = BigDecimal.valueOf(condition.threshold());
-    int order = figure == null ? 0 : figure.compareTo(threshold);
-    if (figure == null) {
+    // Other columns are not quoted: recipients need not have the privilege to read them.
+    return all.size() == 1
+        ? shown
+        : new Alert(
+            shown.holds(),
+            String.format(
+                Locale.ROOT,
+                "The condition holds for %,d of %,d rows; row %,d: %s",
+                holding,
+                all.size(),
+                shownRow,
+                shown.text()));
+  }
+
+  /** The only numeric column; without one the first, which may have numbers as text. */
+  private static int valueColumn(List<ResultColumn> columns) {
+    List<Integer> numeric =
+        IntStream.range(0, columns.size())
+            .filter(i -> NUMERIC.matcher(columns.get(i).type()).matches())
+            .boxed()
+            .toList();
+    if (numeric.size() > 1) {
       throw new WeirException(
           ErrorCode.TYPE_MISMATCH,
-          "The condition's query answers with \"" + cell.asText() + "\", which is no number.",
-          "Let its first column be a number.");
+          "The condition's query returns several numeric columns ("
+              + numeric.stream().map(i -> columns.get(i).name()).collect(Collectors.joining(", "))
+              + "), but a condition compares one.",
+          "Select only the column to compare, or cast the others to VARCHAR.");
     }
-    String than = threshold.stripTrailingZeros().toPlainString();
-    String text = shortened(figure, threshold).stripTrailingZeros().toPlainString();
+    return numeric.isEmpty() ? 0 : numeric.getFirst();
+  }
+
+  private static Alert compare(AlertCondition condition, JsonNode cell, String where) {
+    BigDecimal threshold = BigDecimal.valueOf(condition.threshold());
+    BigDecimal figure = number(cell);
+    if (figure != null) {
+      String text = shortened(figure, threshold).stripTrailingZeros().toPlainString();
+      return describe(condition, text, figure.compareTo(threshold));
+    }
+    return switch (cell.asText()) {
+      case "Infinity" -> describe(condition, "Infinity", 1);
+      case "-Infinity" -> describe(condition, "-Infinity", -1);
+      default ->
+          throw new WeirException(
+              ErrorCode.TYPE_MISMATCH,
+              "The condition's query returns \"%s\"%s, which is no number."
+                  .formatted(cell.asText(), where),
+              "Let it return a number, or NULL for a row that is not to be checked.");
+    };
+  }
+
+  /**
+   * @param order of the value relative to the threshold, as {@code compareTo} returns it
+   */
+  private static Alert describe(AlertCondition condition, String text, int order) {
+    String than = BigDecimal.valueOf(condition.threshold()).stripTrailingZeros().toPlainString();
     return switch (condition.operator()) {
       case ABOVE -> new Alert(order > 0, text + (order > 0 ? ", above " : ", not above ") + than);
       case AT_LEAST ->

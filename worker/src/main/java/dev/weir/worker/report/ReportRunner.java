@@ -31,10 +31,6 @@ import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.RetryDecision;
 import dev.weir.worker.run.Worker;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -172,27 +168,20 @@ public final class ReportRunner implements JobHandler {
 
   private Alert alert(Attempt attempt, AlertCondition condition, Caller owner) {
     ReportSpec spec = attempt.report.getSpec();
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try {
-      gateway
-          .run(
-              new QueryRequest(
-                  owner,
-                  condition.sql(),
-                  List.of(),
-                  List.of(),
-                  spec.namespace(),
-                  new Origin(Origin.Kind.REPORT, ReportReader.name(attempt.report), "condition"),
-                  spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-                  attempt.delivered.asOf(),
-                  0,
-                  1,
-                  true))
-          .writeJsonRows(0, 1, rows);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return Alert.of(condition, rows.toString(StandardCharsets.UTF_8));
+    QueryRequest query =
+        new QueryRequest(
+            owner,
+            condition.sql(),
+            List.of(),
+            List.of(),
+            spec.namespace(),
+            new Origin(Origin.Kind.REPORT, ReportReader.name(attempt.report), "condition"),
+            spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
+            attempt.delivered.asOf(),
+            0,
+            Alert.ROWS_MAX,
+            true);
+    return Alert.of(condition, gateway.run(query.withTimeZone(ReportReader.zone(spec))));
   }
 
   /** At the last run that came to its end; after a failure nobody has been told. */

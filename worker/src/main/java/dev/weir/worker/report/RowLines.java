@@ -4,19 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.report.rows.ChartRows;
+import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The first rows of a query as lines of a chat, whose letters are all of one width. */
 final class RowLines {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int ROWS_MAX = 10;
+  private static final int ROWS_MAX = ReportReader.CHAT_ROWS;
   private static final int COLUMNS_MAX = 5;
   private static final int CELL_CHARS_MAX = 24;
   private static final String GAP = "  ";
+  private static final Pattern NUMBER_OR_TIMESTAMP = Pattern.compile("[-+.:\\deETZ]{1,48}");
 
   private RowLines() {}
 
@@ -32,23 +36,31 @@ final class RowLines {
     }
     List<List<String>> cells = new ArrayList<>();
     cells.add(rows.columns().subList(0, columns).stream().map(c -> cut(c.name())).toList());
-    boolean more;
+    long rest = 0;
     try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(rows.rows())) {
       while (cells.size() <= ROWS_MAX && all.hasNext()) {
         JsonNode row = all.next();
         List<String> line = new ArrayList<>();
         for (int i = 0; i < columns; i++) {
-          line.add(row.get(i).isNull() ? "" : cut(row.get(i).asText(row.get(i).toString())));
+          line.add(cell(row.get(i)));
         }
         cells.add(line);
       }
-      more = all.hasNext();
+      for (; all.hasNext(); all.next()) {
+        rest++;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     List<String> lines = new ArrayList<>(cells.stream().map(line -> line(line, cells)).toList());
-    if (more) {
-      lines.add("…");
+    int shown = cells.size() - 1;
+    if (rows.truncated()) {
+      lines.add(rows.describeFirst(shown));
+    } else if (rest > 0) {
+      lines.add(String.format(Locale.ROOT, "first %d of %,d rows", shown, shown + rest));
+    }
+    if (columns < rows.columns().size()) {
+      lines.add("first " + columns + " of " + rows.columns().size() + " columns");
     }
     return lines;
   }
@@ -63,8 +75,19 @@ final class RowLines {
     return text.toString().stripTrailing();
   }
 
+  /** A shortened number would read as another number, so only text is shortened. */
+  private static String cell(JsonNode value) {
+    if (value.isNull()) {
+      return "";
+    }
+    String text = value.isContainerNode() ? value.toString() : value.asText();
+    return NUMBER_OR_TIMESTAMP.matcher(text).matches() ? text : cut(text);
+  }
+
   private static String cut(String text) {
     String line = text.replaceAll("\\s+", " ");
-    return line.length() <= CELL_CHARS_MAX ? line : line.substring(0, CELL_CHARS_MAX - 1) + "…";
+    return line.codePointCount(0, line.length()) <= CELL_CHARS_MAX
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, CELL_CHARS_MAX - 1)) + "…";
   }
 }

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Brings reports to where they are wanted. Thread-safe. */
 final class Sender {
@@ -60,7 +61,7 @@ final class Sender {
     if (mail != null) {
       String subject = mail.subject() == null ? rows.title() : mail.subject();
       String to = Objects.requireNonNull(delivery.address());
-      mails.send(new Mails.Mail(id, to, subject, text(letter, rows), file));
+      mails.send(new Mails.Mail(id, to, subject, text(letter, rows, file), file));
     } else if (webhook != null) {
       String url =
           webhook.urlSecretRef() == null
@@ -86,12 +87,16 @@ final class Sender {
     }
   }
 
-  private String text(Letter letter, ReportRows rows) {
+  private String text(Letter letter, ReportRows rows, Document file) {
+    String notices =
+        file.notices().stream().map(notice -> "\n- " + notice).collect(Collectors.joining());
     return (letter.alert().isEmpty() ? "" : letter.alert() + "\n\n")
         + rows.title()
         + "\n"
         + rows.note()
-        + "\n\nThe same in the browser: "
+        + (notices.isEmpty() ? "" : "\n\nNotes on the attached file:" + notices)
+        + "\n\nThe same in the browser"
+        + (rows.zone().equals(ZoneOffset.UTC) ? ": " : ", where queries run in UTC: ")
         + publicUrl
         + rows.link()
         + "\n\nSent by the report "

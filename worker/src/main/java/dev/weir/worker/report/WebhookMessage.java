@@ -40,7 +40,9 @@ final class WebhookMessage {
       ChartRows rows = report.charts().values().iterator().next();
       message.set("columns", JSON.valueToTree(rows.columns()));
       message.putRawValue("rows", new RawValue(rows.rows()));
+      message.put("truncated", rows.truncated()).put("totalRows", rows.totalRows());
     }
+    message.set("notices", JSON.valueToTree(file.notices()));
     message
         .putObject("file")
         .put("name", file.name())

@@ -3,15 +3,42 @@ package dev.weir.worker.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.AlertOperator;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AlertTest {
   private static Alert alert(AlertOperator operator, String rows) {
-    return Alert.of(new AlertCondition("SELECT 1", operator, 0.3, true), rows);
+    return alert(operator, rows, "DOUBLE");
+  }
+
+  private static Alert alert(AlertOperator operator, String rows, String... types) {
+    List<ResultColumn> columns =
+        Stream.of(types).map(type -> new ResultColumn("c_" + type, type, true)).toList();
+    return Alert.of(new AlertCondition("SELECT 1", operator, 0.3, true), columns, rows);
+  }
+
+  @Test
+  void shouldCheckEveryRow() {
+    assertThat(alert(AlertOperator.ABOVE, "[[0.1],[null],[0.7],[0.9]]"))
+        .isEqualTo(new Alert(true, "The condition holds for 2 of 4 rows; row 3: 0.7, above 0.3"));
+    assertThat(alert(AlertOperator.ABOVE, "[[0.1],[0.2]]").holds()).isFalse();
+    assertThat(alert(AlertOperator.BELOW, "[[1],[\"-Infinity\"]]").holds()).isTrue();
+    assertThatThrownBy(() -> alert(AlertOperator.ABOVE, "[[0.1],[\"NaN\"]]"))
+        .hasMessageContaining("\"NaN\" in row 2, which is no number");
+  }
+
+  @Test
+  void shouldCheckTheOnlyNumericColumnAndRefuseSeveral() {
+    assertThat(alert(AlertOperator.ABOVE, "[[\"7\",0.2]]", "VARCHAR", "DECIMAL(3,1)").text())
+        .isEqualTo("0.2, not above 0.3");
+    assertThatThrownBy(() -> alert(AlertOperator.ABOVE, "[[7,0.2]]", "INTEGER", "DOUBLE"))
+        .hasMessageContaining("several numeric columns (c_INTEGER, c_DOUBLE)");
   }
 
   @ParameterizedTest

@@ -33,7 +33,7 @@ class MailsTest {
           "ada@example.com",
           "Late",
           "Flights",
-          new Document("a.pdf", "application/pdf", new byte[3_000]));
+          new Document("a.pdf", "application/pdf", new byte[3_000], List.of()));
 
   @TempDir private Path secrets;
   private final List<String> tokenRequests = new CopyOnWriteArrayList<>();

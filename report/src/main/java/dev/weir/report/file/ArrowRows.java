@@ -1,0 +1,112 @@
+package dev.weir.report.file;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.TimeZones;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.apache.arrow.c.ArrowArrayStream;
+import org.apache.arrow.c.Data;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.arrow.vector.ipc.ArrowStreamReader;
+import org.apache.arrow.vector.types.pojo.Field;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams a result into a private SQL engine with little memory, so that writing a file takes none
+ * from queries and memory does not grow with the rows.
+ */
+final class ArrowRows {
+  /** The name under which a {@link Scan} finds the rows. They can be read once. */
+  static final String TABLE = "weir_rows";
+
+  private static final String MEMORY = "256MB";
+
+  private ArrowRows() {}
+
+  /** Reads all rows of {@link #TABLE}. */
+  @FunctionalInterface
+  interface Scan {
+    void run(Statement statement, List<Field> columns) throws SQLException, IOException;
+  }
+
+  /**
+   * @param zone of the engine's session
+   * @param spill folder for data that does not fit into memory
+   * @throws WeirException the failure of the source, such as an expired result
+   */
+  static void scan(RowSource source, ZoneId zone, Path spill, Scan scan) throws IOException {
+    Pipe pipe = Pipe.open();
+    FutureTask<Boolean> sending = new FutureTask<>(() -> send(source, pipe));
+    Thread.ofPlatform().daemon().name("export-rows").start(sending);
+    try (InputStream rows = Channels.newInputStream(pipe.source());
+        BufferAllocator allocator = new RootAllocator();
+        ArrowStreamReader reader = new ArrowStreamReader(rows, allocator);
+        ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator);
+        DuckDBConnection engine = start(spill);
+        Statement statement = engine.createStatement()) {
+      statement.execute("SET TimeZone = " + ResultFile.quoted(TimeZones.engineName(zone), '\''));
+      List<Field> columns = reader.getVectorSchemaRoot().getSchema().getFields();
+      Data.exportArrayStream(allocator, reader, stream);
+      engine.registerArrowStream(TABLE, stream);
+      scan.run(statement, columns);
+    } catch (SQLException | IOException e) {
+      // The pipe is closed by now, so the sender ends.
+      if (await(sending) instanceof WeirException failure) {
+        throw failure;
+      }
+      throw new IOException(e.getMessage(), e);
+    }
+    // A stream that breaks off looks like the end of the result to its reader.
+    switch (await(sending)) {
+      case null -> {}
+      case WeirException failure -> throw failure;
+      case Throwable failure -> throw new IOException(failure);
+    }
+  }
+
+  private static boolean send(RowSource source, Pipe pipe) throws IOException {
+    try (OutputStream out = Channels.newOutputStream(pipe.sink())) {
+      source.writeArrow(out);
+    }
+    return true;
+  }
+
+  /** Waits for the sender and returns its failure, if any. */
+  private static @Nullable Throwable await(FutureTask<Boolean> sending) {
+    try {
+      boolean unused = sending.get();
+      return null;
+    } catch (ExecutionException e) {
+      return e.getCause();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return e;
+    }
+  }
+
+  private static DuckDBConnection start(Path spill) throws SQLException {
+    Properties settings = new Properties();
+    settings.setProperty("memory_limit", MEMORY);
+    // One thread keeps the rows in their order without holding many of them.
+    settings.setProperty("threads", "1");
+    settings.setProperty("temp_directory", spill.toString());
+    settings.setProperty("autoinstall_known_extensions", "false");
+    settings.setProperty("autoload_known_extensions", "false");
+    settings.setProperty("jdbc_stream_results", "true");
+    return new DuckDBDriver().connect("jdbc:duckdb:", settings).unwrap(DuckDBConnection.class);
+  }
+}

@@ -1,0 +1,202 @@
+package dev.weir.report.file;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.ResultSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.arrow.vector.types.pojo.ArrowType;
+import org.apache.arrow.vector.types.pojo.Field;
+
+/**
+ * A temporary file with all rows of a result: the only CSV, Excel and Parquet writer of the server.
+ * One {@code write} method is called once; closing deletes the file. Not thread-safe.
+ */
+public final class ResultFile implements AutoCloseable {
+  /** Text that a spreadsheet evaluates when it opens a CSV file. */
+  private static final String FORMULA = "(?s)[=+@\\t\\r].*|-.+";
+
+  /** It starts like a formula, but is read as the number that it is. */
+  private static final String NEGATIVE_NUMBER = "-(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?";
+
+  private static final Pattern FORMULA_NAME = Pattern.compile(FORMULA);
+  private static final Pattern NUMBER_NAME = Pattern.compile(NEGATIVE_NUMBER);
+
+  private final Path folder;
+  private final Path path;
+  private final FileOptions options;
+
+  private ResultFile(Path folder, FileOptions options) {
+    this.folder = folder;
+    this.path = folder.resolve("result");
+    this.options = options;
+  }
+
+  /** Creates the temporary folder. */
+  public static ResultFile create(FileOptions options) throws IOException {
+    return new ResultFile(Files.createTempDirectory("weir-export"), options);
+  }
+
+  /** The written file, which the caller may move away. */
+  public Path path() {
+    return path;
+  }
+
+  /** Writes CSV in which NULL is an empty field and the empty string is {@code ""}. */
+  public void writeCsv(RowSource rows) throws IOException {
+    String lineEnd = options.excelCsv() ? ", NEW_LINE '\\r\\n'" : "";
+    copy(rows, ResultFile::csvValue, ResultFile::csvName, "FORMAT csv, HEADER true" + lineEnd);
+    if (options.excelCsv()) {
+      Path marked = folder.resolve("marked");
+      try (OutputStream out = Files.newOutputStream(marked)) {
+        out.write("\ufeff".getBytes(StandardCharsets.UTF_8));
+        Files.copy(path, out);
+      }
+      Files.move(marked, path, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  /** Writes Parquet. */
+  public void writeParquet(RowSource rows) throws IOException {
+    copy(
+        rows,
+        (column, place) -> column.getType() instanceof ArrowType.Null ? text(place) : place,
+        UnaryOperator.identity(),
+        "FORMAT parquet, COMPRESSION zstd");
+  }
+
+  /**
+   * Writes a workbook with a sheet for each result.
+   *
+   * @param results by sheet name, in order
+   * @param notes for the reader; they go into a last sheet, followed by the writer's own
+   * @return the writer's own notes: shortened cells and sheet names, continued sheets
+   * @throws WeirException VALUE_ERROR for a text that exceeds a cell and may not be shortened
+   */
+  public List<String> writeWorkbook(Map<String, RowSource> results, List<String> notes)
+      throws IOException {
+    return writeWorkbook(results, notes, WorkbookWriter.ROWS_MAX);
+  }
+
+  List<String> writeWorkbook(Map<String, RowSource> results, List<String> notes, int sheetRowsMax)
+      throws IOException {
+    try (WorkbookWriter book = new WorkbookWriter(folder.resolve("draft"), options, sheetRowsMax)) {
+      for (Map.Entry<String, RowSource> result : results.entrySet()) {
+        scan(
+            result.getValue(),
+            (statement, columns) -> {
+              String select = select(columns, ResultFile::cellValue, UnaryOperator.identity());
+              try (ResultSet rows = statement.executeQuery(select)) {
+                book.add(result.getKey(), columns, rows);
+              }
+            });
+      }
+      return book.finish(notes, path);
+    }
+  }
+
+  private void copy(
+      RowSource rows,
+      BiFunction<Field, String, String> value,
+      UnaryOperator<String> name,
+      String format)
+      throws IOException {
+    String target = quoted(path.toString(), '\'');
+    scan(
+        rows,
+        (statement, columns) ->
+            statement.execute(
+                "COPY (%s) TO %s (%s)".formatted(select(columns, value, name), target, format)));
+  }
+
+  private void scan(RowSource rows, ArrowRows.Scan scan) throws IOException {
+    try {
+      ArrowRows.scan(rows, options.zone(), folder.resolve("spill"), scan);
+    } catch (IOException e) {
+      if (String.valueOf(e.getMessage()).contains("No space left")) {
+        throw new WeirException(
+            ErrorCode.DISK_FULL,
+            "Writing the file failed: the disk is full.",
+            "Free space in the server's temporary folder, or select fewer rows.",
+            e);
+      }
+      throw e;
+    }
+  }
+
+  /** Columns are selected by position, because their names need not be unique. */
+  private static String select(
+      List<Field> columns, BiFunction<Field, String, String> value, UnaryOperator<String> name) {
+    List<String> places = new ArrayList<>();
+    List<String> values = new ArrayList<>();
+    for (Field column : columns) {
+      String place = "c" + places.size();
+      places.add(place);
+      values.add(value.apply(column, place) + " AS " + quoted(name.apply(column.getName()), '"'));
+    }
+    return "SELECT %s FROM %s AS r(%s)"
+        .formatted(String.join(", ", values), ArrowRows.TABLE, String.join(", ", places));
+  }
+
+  private static String csvName(String name) {
+    boolean formula = FORMULA_NAME.matcher(name).matches() && !NUMBER_NAME.matcher(name).matches();
+    return formula ? "'" + name : name;
+  }
+
+  private static String csvValue(Field column, String place) {
+    if (isScalar(column)) {
+      return place;
+    }
+    return ("CASE WHEN regexp_full_match(%1$s, '%2$s') AND NOT regexp_full_match(%1$s, '%3$s')"
+            + " THEN chr(39) || %1$s ELSE %1$s END")
+        .formatted(text(place), FORMULA, NEGATIVE_NUMBER);
+  }
+
+  /** The cast of a TIMESTAMPTZ gives the local time in the session's zone. */
+  private static String cellValue(Field column, String place) {
+    if (column.getType() instanceof ArrowType.Timestamp) {
+      return "CAST(" + place + " AS TIMESTAMP)";
+    }
+    return isScalar(column) ? place : text(place);
+  }
+
+  /** Whether spreadsheets have a type for the column other than text. */
+  private static boolean isScalar(Field column) {
+    return column.getDictionary() == null
+        && switch (column.getType().getTypeID()) {
+          case Bool, Int, FloatingPoint, Decimal, Date, Timestamp -> true;
+          default -> false;
+        };
+  }
+
+  private static String text(String place) {
+    return "CAST(" + place + " AS VARCHAR)";
+  }
+
+  static String quoted(String text, char quote) {
+    String one = String.valueOf(quote);
+    return one + text.replace(one, one + one) + one;
+  }
+
+  @Override
+  public void close() throws IOException {
+    List<Path> deepestFirst;
+    try (Stream<Path> found = Files.walk(folder)) {
+      deepestFirst = found.toList().reversed();
+    }
+    for (Path each : deepestFirst) {
+      Files.deleteIfExists(each);
+    }
+  }
+}

@@ -1,0 +1,275 @@
+package dev.weir.report.file;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.TimeZones;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import org.apache.arrow.vector.types.pojo.ArrowType;
+import org.apache.arrow.vector.types.pojo.Field;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes results as an Excel workbook: a sheet with a header for each, and further sheets when one
+ * is full. Values that Excel would change (numbers of more than 15 digits, dates before 1900) are
+ * written as text. Not thread-safe.
+ */
+final class WorkbookWriter implements AutoCloseable {
+  /** Rows of a sheet, by Excel's specification. */
+  static final int ROWS_MAX = 1_048_576;
+
+  private static final int CELL_CHARS_MAX = 32_767;
+
+  /** Leaves room in the cell for the remark on the rest. */
+  private static final int SHORTENED_CHARS = 32_700;
+
+  private static final int NAME_CHARS_MAX = 31;
+  private static final int NAME_END_CHARS = 10;
+  private static final int DIGITS_MAX = 15;
+  private static final long EXACT_MAX = 999_999_999_999_999L;
+  private static final int FLUSHED_ROWS = 1_000;
+  private static final String TIMESTAMP = "yyyy-mm-dd hh:mm:ss";
+
+  /** Excel takes 1900 for a leap year; from here on its days are right. */
+  private static final LocalDate FIRST_DAY = LocalDate.of(1900, 3, 1);
+
+  private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
+
+  /** Characters that XML cannot hold, and text that looks like their escape, {@code _x0001_}. */
+  private static final Pattern ESCAPED =
+      Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]|_(?=x\\p{XDigit}{4}_)");
+
+  private final Path draft;
+  private final OutputStream out;
+  private final Workbook book;
+  private final FileOptions options;
+  private final int rowsMax;
+  private final Set<String> sheetNames = new HashSet<>();
+  private final List<String> ranges = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private long shortenedCells;
+
+  /**
+   * @param draft a file for the workbook until it is finished
+   * @param rowsMax of a sheet, its header included
+   */
+  WorkbookWriter(Path draft, FileOptions options, int rowsMax) throws IOException {
+    this.draft = draft;
+    this.out = new BufferedOutputStream(Files.newOutputStream(draft));
+    this.book = new Workbook(out, "Weir", "1.0");
+    this.options = options;
+    this.rowsMax = rowsMax;
+    book.setCompressionLevel(Deflater.BEST_SPEED);
+  }
+
+  /** Adds all {@code rows}, whose columns are numbers, booleans, dates, timestamps or text. */
+  void add(String name, List<Field> columns, ResultSet rows) throws SQLException, IOException {
+    List<String> formats = columns.stream().map(this::timestampFormat).toList();
+    Worksheet sheet = begin(name, columns);
+    int sheets = 1;
+    int row = 1;
+    long total = 0;
+    shortenedCells = 0;
+    while (rows.next()) {
+      if (row == rowsMax) {
+        end(sheet, row, columns.size());
+        sheets++;
+        sheet = begin(name + " " + sheets, columns);
+        row = 1;
+      }
+      for (int column = 0; column < columns.size(); column++) {
+        put(sheet, row, column, value(rows, column + 1, columns.get(column)), formats.get(column));
+      }
+      row++;
+      total++;
+      if (row % FLUSHED_ROWS == 0) {
+        sheet.flush();
+      }
+    }
+    end(sheet, row, columns.size());
+    if (sheets > 1) {
+      note(
+          "%s: the first sheet has the first %,d of %,d rows; the rest continues on further sheets.",
+          name, rowsMax - 1, total);
+    }
+    if (shortenedCells > 0) {
+      note(
+          "%s: only the first %,d characters of %,d %s fit into Excel. Use CSV for the whole text.",
+          name, SHORTENED_CHARS, shortenedCells, shortenedCells == 1 ? "cell" : "cells");
+    }
+  }
+
+  /**
+   * Adds a sheet with the notes, if there are any, and writes the workbook to {@code target}.
+   *
+   * @return the writer's own notes
+   */
+  List<String> finish(List<String> given, Path target) throws IOException {
+    List<String> all = new ArrayList<>(given);
+    all.addAll(notes);
+    if (!all.isEmpty()) {
+      Worksheet sheet = book.newWorksheet(sheetName("Notes"));
+      for (int row = 0; row < all.size(); row++) {
+        String note = all.get(row);
+        sheet.inlineString(row, 0, escaped(note.length() > CELL_CHARS_MAX ? shorten(note) : note));
+      }
+      end(sheet, all.size(), 1);
+    }
+    book.finish();
+    out.close();
+    SheetHeaders.correct(draft, ranges, target);
+    return List.copyOf(notes);
+  }
+
+  private Worksheet begin(String name, List<Field> columns) {
+    String shown = sheetName(name);
+    if (!shown.equals(name)) {
+      note("The sheet \"%s\" has the rows of %s.", shown, name);
+    }
+    Worksheet sheet = book.newWorksheet(shown);
+    sheet.freezePane(0, 1);
+    for (int column = 0; column < columns.size(); column++) {
+      Field field = columns.get(column);
+      sheet.inlineString(0, column, escaped(field.getName()));
+      sheet.style(0, column).bold().set();
+      if (isZoned(field)) {
+        // Excel shows ### for a date that is wider than its column.
+        sheet.width(column, TIMESTAMP.length() + zoneName().length() + 3);
+      }
+    }
+    return sheet;
+  }
+
+  private void end(Worksheet sheet, int rows, int columns) throws IOException {
+    ranges.add(sheet.range(0, 0, rows - 1, columns - 1).toString());
+    sheet.finish();
+  }
+
+  /** A unique name within Excel's limit. It keeps its end, where similar names usually differ. */
+  private String sheetName(String wanted) {
+    for (int number = 1; ; number++) {
+      String name = number == 1 ? wanted : wanted + " (" + number + ")";
+      if (name.length() > NAME_CHARS_MAX) {
+        name =
+            name.substring(0, NAME_CHARS_MAX - NAME_END_CHARS - 1)
+                + "…"
+                + name.substring(name.length() - NAME_END_CHARS);
+      }
+      if (sheetNames.add(name.toLowerCase(Locale.ROOT))) {
+        return name;
+      }
+    }
+  }
+
+  /**
+   * Excel has no time zones, so the cell's format names it. The library does not escape formats.
+   */
+  private String timestampFormat(Field column) {
+    return isZoned(column) ? TIMESTAMP + " &quot;" + zoneName() + "&quot;" : TIMESTAMP;
+  }
+
+  private String zoneName() {
+    return TimeZones.engineName(options.zone());
+  }
+
+  private static boolean isZoned(Field column) {
+    return column.getType() instanceof ArrowType.Timestamp type && type.getTimezone() != null;
+  }
+
+  private static @Nullable Object value(ResultSet rows, int column, Field field)
+      throws SQLException {
+    return switch (field.getType().getTypeID()) {
+      case Date -> rows.getObject(column, LocalDate.class);
+      case Timestamp -> rows.getObject(column, LocalDateTime.class);
+      default -> rows.getObject(column);
+    };
+  }
+
+  private void put(
+      Worksheet sheet, int row, int column, @Nullable Object value, String timestampFormat) {
+    switch (value) {
+      case null -> {}
+      case Boolean yes -> sheet.value(row, column, yes);
+      case Number number when isExact(number) -> sheet.value(row, column, number);
+      case LocalDate day when isKnown(day) -> {
+        sheet.value(row, column, day);
+        sheet.style(row, column).format("yyyy-mm-dd").set();
+      }
+      case LocalDateTime time when isKnown(time.toLocalDate()) -> {
+        sheet.value(row, column, time);
+        sheet.style(row, column).format(timestampFormat).set();
+      }
+      // Never a formula, whatever it begins with.
+      default -> sheet.inlineString(row, column, escaped(fit(value.toString(), row)));
+    }
+  }
+
+  private static boolean isKnown(LocalDate day) {
+    return !day.isBefore(FIRST_DAY) && !day.isAfter(LAST_DAY);
+  }
+
+  private static boolean isExact(Number number) {
+    return switch (number) {
+      case Double value -> Double.isFinite(value);
+      case Float value -> Float.isFinite(value);
+      case Long value -> value >= -EXACT_MAX && value <= EXACT_MAX;
+      case Integer value -> true;
+      default -> new BigDecimal(number.toString()).stripTrailingZeros().precision() <= DIGITS_MAX;
+    };
+  }
+
+  private String fit(String text, int row) {
+    if (text.length() <= CELL_CHARS_MAX) {
+      return text;
+    }
+    if (!options.shortenCells()) {
+      throw new WeirException(
+          ErrorCode.VALUE_ERROR,
+          "A text in row %,d has %,d characters, and a cell of Excel holds %,d."
+              .formatted(row, text.length(), CELL_CHARS_MAX),
+          "Export to CSV or Parquet, or leave the column out.");
+    }
+    shortenedCells++;
+    return shorten(text);
+  }
+
+  private static String shorten(String text) {
+    int end = SHORTENED_CHARS - (Character.isLowSurrogate(text.charAt(SHORTENED_CHARS)) ? 1 : 0);
+    return text.substring(0, end)
+        + String.format(Locale.ROOT, "… (first %,d of %,d characters)", end, text.length());
+  }
+
+  /** The library would drop control characters; ECMA-376 (ST_Xstring) has an escape for them. */
+  private static String escaped(String text) {
+    return ESCAPED
+        .matcher(text)
+        .replaceAll(found -> "_x%04X_".formatted((int) found.group().charAt(0)));
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
+  private void note(String format, Object... values) {
+    notes.add(String.format(Locale.ROOT, format, values));
+  }
+
+  @Override
+  public void close() throws IOException {
+    out.close();
+  }
+}

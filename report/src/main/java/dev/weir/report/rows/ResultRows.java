@@ -1,0 +1,98 @@
+package dev.weir.report.rows;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.query.QueryStatus;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** Turns the result of a query that succeeded into {@link ChartRows}. Thread-safe. */
+public final class ResultRows {
+  private static final int JSON_BYTES_MAX = 64 << 20;
+
+  private ResultRows() {}
+
+  /** The rows up to the limit of the request, for a PDF, an image or a page. */
+  static ChartRows forRendering(QueryGateway gateway, QueryRequest request, QueryHandle result) {
+    QueryStatus status = result.status();
+    boolean truncated = status.stats().truncated();
+    return new ChartRows(
+        status.columns(),
+        json(result, Integer.MAX_VALUE),
+        truncated,
+        truncated ? RowCounter.count(gateway, request) : null,
+        null,
+        null);
+  }
+
+  /**
+   * The result for a CSV or Excel file.
+   *
+   * @param jsonRowsMax rows that are also read as JSON, for a message
+   * @throws WeirException RESULT_TOO_LARGE if the server has truncated the result at a limit that
+   *     the request did not ask for
+   */
+  public static ChartRows forFile(
+      QueryGateway gateway, QueryRequest request, QueryHandle result, int jsonRowsMax) {
+    QueryStatus status = result.status();
+    QueryStats stats = status.stats();
+    if (stats.truncated() && stats.rowsReturned() != request.rowsMax()) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          String.format(
+              Locale.ROOT,
+              "The result exceeds the server's limit of %,d rows, so the file would be incomplete.",
+              stats.rowsReturned()),
+          "Filter or aggregate the rows.");
+    }
+    boolean more = stats.truncated() || stats.rowsReturned() > jsonRowsMax;
+    Long total =
+        stats.truncated() ? RowCounter.count(gateway, request) : Long.valueOf(stats.rowsReturned());
+    String rows = jsonRowsMax == 0 ? "[]" : json(result, jsonRowsMax);
+    return new ChartRows(status.columns(), rows, more, more ? total : null, null, result);
+  }
+
+  private static String json(QueryHandle result, int rowsMax) {
+    Limited out = new Limited();
+    try {
+      result.writeJsonRows(0, rowsMax, out);
+    } catch (IOException e) {
+      if (out.full) {
+        throw new WeirException(
+            ErrorCode.RESULT_TOO_LARGE,
+            "The rows of a report may have " + (JSON_BYTES_MAX >> 20) + " MB.",
+            "Aggregate in the query, or choose fewer columns.",
+            e);
+      }
+      throw new UncheckedIOException(e);
+    }
+    return out.kept.toString(StandardCharsets.UTF_8);
+  }
+
+  private static final class Limited extends OutputStream {
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private boolean full;
+
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      if (length > JSON_BYTES_MAX - kept.size()) {
+        full = true;
+        throw new IOException("no room");
+      }
+      kept.write(bytes, offset, length);
+    }
+  }
+}

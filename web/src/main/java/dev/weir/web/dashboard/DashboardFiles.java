@@ -1,0 +1,98 @@
+package dev.weir.web.dashboard;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.report.ReportFormat;
+import dev.weir.report.document.Document;
+import dev.weir.report.document.DocumentWriter;
+import dev.weir.report.rows.ChartRows;
+import dev.weir.report.rows.ReportCharts;
+import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportRows;
+import dev.weir.report.rows.ResultRows;
+import dev.weir.web.api.ChartDataRequest;
+import dev.weir.web.api.DashboardPdfRequest;
+import dev.weir.web.api.FilterValue;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Downloads from dashboards, written as the files of reports are. Thread-safe. */
+public final class DashboardFiles {
+  private final DashboardLibrary library;
+  private final QueryGateway gateway;
+  private final ReportReader reader;
+  private final DocumentWriter writer;
+
+  public DashboardFiles(
+      DashboardLibrary library, QueryGateway gateway, ReportReader reader, DocumentWriter writer) {
+    this.library = library;
+    this.gateway = gateway;
+    this.reader = reader;
+    this.writer = writer;
+  }
+
+  /**
+   * All rows of a chart's query, whatever the chart displays of them. Only the request's {@code
+   * rowsMax} limits them.
+   *
+   * @param format CSV or EXCEL
+   * @param request null: nothing is set
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, RESULT_TOO_LARGE, or the failure of the
+   *     query
+   */
+  public Document chart(
+      Caller caller,
+      String slug,
+      String name,
+      ReportFormat format,
+      @Nullable ChartDataRequest request) {
+    LoadedDashboard dashboard = library.load(caller, slug).parsed();
+    Chart chart = dashboard.chart(name);
+    QueryRequest limited = ChartQuery.of(caller, dashboard, name, request);
+    QueryRequest query =
+        request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
+    ChartRows rows = ResultRows.forFile(gateway, query, gateway.run(query), 0);
+    return writer.write(
+        new ReportRows(
+            Objects.requireNonNullElse(chart.title(), name),
+            "",
+            "",
+            MissingNode.getInstance(),
+            true,
+            Map.of(name, rows),
+            List.of(),
+            query.timeZone()),
+        format);
+  }
+
+  /**
+   * The PDF that a report of the dashboard would send to the caller.
+   *
+   * @param request null: nothing is set
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or why no chart has rows
+   */
+  public Document pdf(Caller caller, String slug, @Nullable DashboardPdfRequest request) {
+    Map<String, FilterValue> filters =
+        request == null || request.filters() == null ? Map.of() : request.filters();
+    Instant pinned = ChartQuery.asOf(request == null ? null : request.asOf());
+    ZonedDateTime asOf = Objects.requireNonNullElseGet(pinned, Instant::now).atZone(ZoneOffset.UTC);
+    ReportCharts charts =
+        DashboardReports.charts(caller, library.load(caller, slug).parsed(), filters, asOf);
+    try {
+      return writer.write(reader.read(charts, asOf), ReportFormat.PDF);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "The download was interrupted.", null, e);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.weir.web.server;
+
+import dev.weir.report.document.Document;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/** A document as a download. */
+final class DocumentResponse {
+  private DocumentResponse() {}
+
+  /** The name is given in ASCII and, where that loses characters, in UTF-8 too (RFC 6266). */
+  static Response of(Document document) {
+    String ascii = document.name().replaceAll("[^\\w.-]", "_");
+    String unicode =
+        ascii.equals(document.name())
+            ? ""
+            : "; filename*=UTF-8''" + URLEncoder.encode(document.name(), StandardCharsets.UTF_8);
+    return Response.ok(document.bytes(), document.type())
+        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + ascii + "\"" + unicode)
+        .header(HttpHeaders.CACHE_CONTROL, "no-store")
+        .build();
+  }
+}
