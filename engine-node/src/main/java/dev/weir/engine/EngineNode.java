@@ -101,13 +101,15 @@ public final class EngineNode implements AutoCloseable {
                 parts.allocator(),
                 sharedBytesMax,
                 EngineBuild.name());
+    CommandRunner commands = surroundings.commands().apply(parts.sessions());
+    parts.sessions().refreshColumnsWith(commands::refreshColumns);
     SqlGateway gateway =
         SqlGateway.start(
             config,
             parts.parser(),
             parts.sessions(),
             clusters,
-            surroundings.commands().apply(parts.sessions()),
+            commands,
             results,
             shared,
             surroundings.finished(),

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.resolve.Resolution;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +46,16 @@ public interface CommandRunner {
    */
   CommandResult run(Command command, QueryContext context, Progress progress)
       throws InterruptedException;
+
+  /**
+   * Updates the catalog where the columns of the external tables in {@code resolution} differ from
+   * those in their databases.
+   *
+   * @return whether any did, so that the statement has to be resolved again
+   */
+  default boolean refreshColumns(Resolution resolution, QueryContext context) {
+    return false;
+  }
 
   /** Told how far a command has come. */
   interface Progress {

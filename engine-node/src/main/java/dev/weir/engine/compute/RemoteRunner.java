@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.arrow.memory.BufferAllocator;
@@ -123,7 +124,8 @@ final class RemoteRunner implements StatementRunner {
         planned.getFilesRead(),
         planned.getFilesTotal(),
         planned.getRowsPlanned(),
-        planned.getRowsTotal());
+        planned.getRowsTotal(),
+        List.of());
   }
 
   private static RunTotals totals(Done done) {

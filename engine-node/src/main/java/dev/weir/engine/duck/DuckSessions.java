@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
@@ -61,6 +62,7 @@ public final class DuckSessions implements SessionOpener {
   private final ParquetScans scans;
   private final SchemaViewSql schemaViews;
   private final ViewSets viewSets;
+  private volatile BiPredicate<Resolution, QueryContext> refresher = (resolution, context) -> false;
 
   public DuckSessions(
       DuckEngine engine,
@@ -84,6 +86,14 @@ public final class DuckSessions implements SessionOpener {
     this.scans = scans;
     this.schemaViews = new SchemaViewSql(engine);
     this.viewSets = new ViewSets(engine, caches.viewSetsMax());
+  }
+
+  /**
+   * Sets the function that updates the catalog's columns of external tables, and returns whether
+   * any were stale. Not a constructor parameter, because its owner is built from these sessions.
+   */
+  public void refreshColumnsWith(BiPredicate<Resolution, QueryContext> refresher) {
+    this.refresher = refresher;
   }
 
   @Override
@@ -112,8 +122,12 @@ public final class DuckSessions implements SessionOpener {
 
   /** What the names of a statement mean now, for the caller of {@code context}. */
   public Resolution resolve(QueryContext context, ParsedStatement statement) {
-    return resolver.resolve(
-        context.caller(), statement, context.defaultNamespace(), Pin.at(context.request().asOf()));
+    Pin pin = Pin.at(context.request().asOf());
+    Resolution resolution =
+        resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin);
+    return resolution.readsOutside() && refresher.test(resolution, context)
+        ? resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin)
+        : resolution;
   }
 
   /** What they mean by what {@code source} knows. */
@@ -168,7 +182,9 @@ public final class DuckSessions implements SessionOpener {
       Map<RelationKey, List<TableFilter>> filters,
       Map<RelationKey, PlannedTable> tables,
       Map<RelationKey, Set<Integer>> columns) {
-    requireBound(context, statement, resolution);
+    if (!readsOutsideLists(resolution, columns)) {
+      requireBound(context, statement, resolution);
+    }
     long enough = filters.isEmpty() ? EnoughRows.of(statement, resolution) : 0;
     boolean none =
         statement.mode() == Dialect.Mode.EXPLAIN
@@ -201,6 +217,20 @@ public final class DuckSessions implements SessionOpener {
     }
     StatementPlan plan = new StatementPlan(resolution, tables, scans);
     return open(context, statement, plan, filters, plan.reads(columns), fetched);
+  }
+
+  /** The type of such a column is certain only once its values are fetched. */
+  private static boolean readsOutsideLists(
+      Resolution resolution, Map<RelationKey, Set<Integer>> columns) {
+    return columns.entrySet().stream()
+        .anyMatch(
+            read ->
+                resolution.relations().get(read.getKey()) instanceof ResolvedOutsideTable table
+                    && table.schema().columns().stream()
+                        .anyMatch(
+                            field ->
+                                field.type().isListType()
+                                    && read.getValue().contains(field.fieldId())));
   }
 
   /** What is wrong with a statement is said before a database outside has to work for it. */

@@ -4,29 +4,27 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.outside.ConnectionSettings;
 import dev.weir.engine.outside.Connections;
+import dev.weir.engine.outside.OutsideCatalog;
+import dev.weir.engine.outside.OutsideCatalog.TableName;
+import dev.weir.engine.outside.OutsideColumn;
 import dev.weir.engine.outside.OutsideDatabases;
 import dev.weir.engine.outside.OutsideQuery;
 import dev.weir.engine.outside.OutsideRows;
 import dev.weir.engine.outside.OutsideSession;
+import dev.weir.engine.outside.TableColumns;
 import dev.weir.engine.plan.HotScan;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
-import dev.weir.engine.sql.SqlText;
-import dev.weir.engine.sql.SqlTypeNames;
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.iceberg.expressions.Expression;
-import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -43,6 +41,7 @@ public final class OutsideTables {
   static final String PREFIX = "weir_outside_";
 
   private static final String TABLE = ".main.t";
+  private static final String VIEW = ".main.v";
 
   private final DuckEngine engine;
   private final Connections connections;
@@ -110,28 +109,34 @@ public final class OutsideTables {
     String name = PREFIX + number.incrementAndGet();
     HotScan scan =
         new HotScan(
-            name + TABLE,
+            name + VIEW,
             columns.stream().map(NestedField::fieldId).collect(Collectors.toSet()),
-            query.sql());
+            query.sql(),
+            List.of());
+    Map<Integer, OutsideColumn> sources = OutsideColumn.of(table);
+    List<FetchedColumn> copies = new ArrayList<>();
+    for (NestedField column : columns) {
+      OutsideColumn source = sources.get(column.fieldId());
+      copies.add(
+          new FetchedColumn(
+              table.name().toString(), column.name(), source, settings.type().conversion(source)));
+    }
     if (wanted.none()) {
-      try {
-        boolean ignored = make(name, columns);
-        return new Fetched(name, scan);
-      } catch (SQLException e) {
-        throw DuckErrors.plain(e);
-      }
+      boolean ignored = duck(() -> make(name, copies));
+      return new Fetched(name, scan);
     }
     return databases.call(
         settings,
         deadline,
-        session -> fill(new Fetched(name, scan), settings, columns, session, query),
+        session -> fill(new Fetched(name, scan), table, settings, copies, session, query),
         HotTables.Lease::close);
   }
 
   private HotTables.Lease fill(
       Fetched table,
+      ResolvedOutsideTable source,
       ConnectionSettings settings,
-      List<NestedField> columns,
+      List<FetchedColumn> columns,
       OutsideSession session,
       OutsideQuery query)
       throws SQLException {
@@ -141,8 +146,13 @@ public final class OutsideTables {
     try {
       made = duck(() -> make(table.name, columns));
       append(table.name, settings, columns, rows);
+      requireUnchanged(source, settings, session);
+      boolean ignored = duck(() -> define(table.name, columns));
       done = true;
-      return table;
+      return new Fetched(
+          table.name,
+          table.scan.withWarnings(
+              columns.stream().flatMap(column -> column.warning().stream()).toList()));
     } finally {
       if (made && !done) {
         table.close();
@@ -150,16 +160,33 @@ public final class OutsideTables {
     }
   }
 
-  private boolean make(String name, List<NestedField> columns) throws SQLException {
+  /**
+   * The rows were converted to the types in the catalog, which may have rounded them if the table
+   * has changed. Checked after the read, so that no change can come in between unnoticed.
+   */
+  private static void requireUnchanged(
+      ResolvedOutsideTable table, ConnectionSettings settings, OutsideSession session)
+      throws SQLException {
+    Optional<TableColumns> current =
+        OutsideCatalog.findColumns(settings, session, TableName.of(table));
+    if (current.isPresent() && !current.get().matches(table)) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the columns of " + table.name() + " have changed in the database",
+          "Run the statement again. If this repeats, apply the Connection again.");
+    }
+  }
+
+  private boolean make(String name, List<FetchedColumn> columns) throws SQLException {
     String table =
         columns.stream()
-            .map(column -> SqlText.name(column.name()) + " " + storedType(column.type()))
+            .map(FetchedColumn::definition)
             .collect(Collectors.joining(", ", "CREATE TABLE " + name + TABLE + " (", ")"));
     run("ATTACH ':memory:' AS " + name);
     boolean done = false;
     try {
       run(table);
-      done = true;
+      done = define(name, columns);
       return done;
     } finally {
       if (!done) {
@@ -168,21 +195,21 @@ public final class OutsideTables {
     }
   }
 
-  /** Lists come as the text of JSON. */
-  private static String storedType(Type type) {
-    return type.isListType() ? "VARCHAR" : SqlTypeNames.of(type);
-  }
-
-  /** What a view selects of such a column. */
-  static String selected(NestedField column) {
-    String name = SqlText.name(column.name());
-    return column.type().isListType()
-        ? "CAST(CAST(" + name + " AS JSON) AS " + SqlTypeNames.of(column.type()) + ")"
-        : name;
+  /** Defines the view that gives lists their types. */
+  private boolean define(String name, List<FetchedColumn> columns) throws SQLException {
+    run(
+        columns.stream()
+            .map(FetchedColumn::selected)
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    "CREATE OR REPLACE VIEW " + name + VIEW + " AS SELECT ",
+                    " FROM " + name + TABLE)));
+    return true;
   }
 
   private void append(
-      String name, ConnectionSettings settings, List<NestedField> columns, OutsideRows rows)
+      String name, ConnectionSettings settings, List<FetchedColumn> columns, OutsideRows rows)
       throws SQLException {
     DuckDBConnection connection = duck(engine::lend);
     boolean done = false;
@@ -194,9 +221,9 @@ public final class OutsideTables {
           throw tooMany(settings);
         }
         for (int i = 0; i < row.length; i++) {
-          row[i] = rows.value(i + 1, columns.get(i).type());
+          row[i] = columns.get(i).read(rows, i + 1);
         }
-        duck(() -> append(appender, row));
+        duck(() -> append(appender, columns, row));
       }
       duck(
           () -> {
@@ -221,28 +248,12 @@ public final class OutsideTables {
             + " connection more rowsMax.");
   }
 
-  private static DuckDBAppender append(DuckDBAppender appender, @Nullable Object[] row)
+  private static DuckDBAppender append(
+      DuckDBAppender appender, List<FetchedColumn> columns, @Nullable Object[] row)
       throws SQLException {
     var unused = appender.beginRow();
-    for (Object value : row) {
-      unused =
-          switch (value) {
-            case null -> appender.appendNull();
-            case Boolean flag -> appender.append(flag.booleanValue());
-            case Integer whole -> appender.append(whole.intValue());
-            case Long whole -> appender.append(whole.longValue());
-            case Float real -> appender.append(real.floatValue());
-            case Double real -> appender.append(real.doubleValue());
-            case BigDecimal decimal -> appender.append(decimal);
-            case String text -> appender.append(text);
-            case UUID id -> appender.append(id);
-            case LocalDate date -> appender.append(date);
-            case LocalTime time -> appender.append(time);
-            case LocalDateTime time -> appender.append(time);
-            case OffsetDateTime time -> appender.append(time);
-            case byte[] bytes -> appender.append(bytes);
-            default -> throw new IllegalArgumentException(value.getClass().getName());
-          };
+    for (int i = 0; i < row.length; i++) {
+      unused = columns.get(i).append(appender, row[i]);
     }
     return appender.endRow();
   }

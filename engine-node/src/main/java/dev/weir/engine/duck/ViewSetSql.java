@@ -86,7 +86,7 @@ final class ViewSetSql {
         .forEach(
             (key, relation) -> {
               if (!(relation instanceof ResolvedSchemaView)) {
-                namespaces.add(key.name().namespace());
+                namespaces.add(schemaOf(key));
               }
             });
     for (String namespace : namespaces) {
@@ -121,7 +121,7 @@ final class ViewSetSql {
                 .forEach(
                     reference ->
                         writeView(
-                            RelationKey.of(reference, definition.defaultNamespace(), view.pin())));
+                            resolution.key(reference, definition.defaultNamespace(), view.pin())));
             yield viewBody(view);
           }
           case ResolvedSchemaView view ->
@@ -187,15 +187,8 @@ final class ViewSetSql {
     return "SELECT "
         + columns
         + " FROM "
-        + (fetched == null ? noRows(table) : outsideRows(table, fetched))
+        + (fetched == null ? noRows(table) : fetched.relation())
         + policies.rowFilter(table.name(), table.policy());
-  }
-
-  private static String outsideRows(ResolvedOutsideTable table, HotScan fetched) {
-    return table.schema().columns().stream()
-        .filter(field -> fetched.columns().contains(field.fieldId()))
-        .map(field -> OutsideTables.selected(field) + " AS " + SqlText.name(field.name()))
-        .collect(Collectors.joining(", ", "(SELECT ", " FROM " + fetched.relation() + ")"));
   }
 
   private static String noRows(ResolvedSource table) {
@@ -237,7 +230,7 @@ final class ViewSetSql {
     ParsedStatement statement = view.definition().statement();
     List<EditedText.Edit> edits = new ArrayList<>();
     for (TableReference reference : statement.tables().values()) {
-      RelationKey key = RelationKey.of(reference, view.definition().defaultNamespace(), view.pin());
+      RelationKey key = resolution.key(reference, view.definition().defaultNamespace(), view.pin());
       String name = DATABASE + "." + nameOf(key, resolution.relations().get(key).name());
       String columns = viewColumns.selected(view, reference);
       if (columns != null) {
@@ -255,12 +248,13 @@ final class ViewSetSql {
   EditedText pinned(ParsedStatement statement, String namespace) {
     List<EditedText.Edit> edits = new ArrayList<>(PivotValues.places(statement.text().text()));
     for (TableReference reference : statement.tables().values()) {
-      RelationKey key = RelationKey.of(reference, namespace, resolution.general());
+      RelationKey key = resolution.key(reference, namespace, resolution.general());
       ResolvedRelation relation = resolution.relations().get(key);
       boolean own = relation instanceof ResolvedSchemaView;
       boolean clash =
           reference.path().size() == 2 && ReservedNames.isDatabase(reference.path().getFirst());
-      if (reference.path().size() > 2 || reference.atUnit() != null || clash || own) {
+      boolean moved = !schemaOf(key).equals(key.name().namespace());
+      if (reference.path().size() > 2 || reference.atUnit() != null || clash || own || moved) {
         RelationName name = relation.name();
         edits.addAll(
             ReferenceEdits.of(
@@ -278,9 +272,15 @@ final class ViewSetSql {
       return SchemaViewSql.nameOf(name);
     }
     boolean general = key.pin().equals(resolution.general());
-    return SqlText.name(name.namespace())
+    return SqlText.name(schemaOf(key))
         + "."
         + SqlText.name(general ? name.name() : name.name() + "@" + key.pin());
+  }
+
+  /** The engine ignores case, so relations whose names differ only in case need a schema each. */
+  private String schemaOf(RelationKey key) {
+    int variant = resolution.caseVariants(key.name()).indexOf(key.name());
+    return key.name().namespace() + (variant == 0 ? "" : "@" + variant);
   }
 
   /** Which filters of a request are about which relation. */
@@ -288,9 +288,11 @@ final class ViewSetSql {
       List<TableFilter> filters, Resolution resolution, String defaultNamespace) {
     Map<RelationKey, List<TableFilter>> byRelation = new LinkedHashMap<>();
     for (TableFilter filter : new LinkedHashSet<>(filters)) {
-      RelationName name = RelationName.parse(filter.table(), defaultNamespace).folded();
+      RelationName name = RelationName.parse(filter.table(), defaultNamespace);
+      List<RelationName> variants = resolution.caseVariants(name);
+      List<RelationName> targets = variants.contains(name) ? List.of(name) : variants;
       for (Map.Entry<RelationKey, ResolvedRelation> entry : resolution.relations().entrySet()) {
-        if (entry.getKey().name().equals(name)) {
+        if (targets.contains(entry.getKey().name())) {
           if (entry.getValue() instanceof ResolvedSchemaView) {
             throw new WeirException(
                 ErrorCode.STATEMENT_NOT_SUPPORTED,

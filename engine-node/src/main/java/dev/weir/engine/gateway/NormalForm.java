@@ -1,7 +1,6 @@
 package dev.weir.engine.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.resolve.RelationKey;
 import dev.weir.engine.resolve.Resolution;
 import dev.weir.engine.sql.ParsedStatement;
 import dev.weir.engine.sql.SyntaxTree;
@@ -170,7 +169,7 @@ final class NormalForm {
 
   private void writeTable(JsonNode node, TableReference reference) {
     form.append("{table:");
-    writeText("", RelationKey.of(reference, namespace, resolution.general()).toString());
+    writeText("", resolution.key(reference, namespace, resolution.general()).toString());
     String label = labelOf(reference);
     if (!writeAlias(label)) {
       writeText("'", label);

@@ -2,6 +2,7 @@ package dev.weir.engine.gateway;
 
 import dev.weir.engine.plan.PlannedTable;
 import dev.weir.engine.plan.StatementPlan;
+import java.util.List;
 import org.apache.iceberg.ContentFile;
 
 /**
@@ -11,12 +12,19 @@ import org.apache.iceberg.ContentFile;
  * @param filesTotal data files of the pinned snapshots
  * @param rowsPlanned rows of the files that are read
  * @param rowsTotal rows of all files of the pinned snapshots
+ * @param warnings about the fetched values of external tables
  */
-public record PlanTotals(int filesRead, int filesTotal, long rowsPlanned, long rowsTotal) {
+public record PlanTotals(
+    int filesRead, int filesTotal, long rowsPlanned, long rowsTotal, List<String> warnings) {
 
   /** Those of {@code plan}. */
   public static PlanTotals of(StatementPlan plan) {
-    return new PlanTotals(plan.filesRead(), plan.filesTotal(), rows(plan), plan.rowsTotal());
+    return new PlanTotals(
+        plan.filesRead(),
+        plan.filesTotal(),
+        rows(plan),
+        plan.rowsTotal(),
+        plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()).toList());
   }
 
   private static long rows(StatementPlan plan) {

@@ -56,6 +56,7 @@ final class QueryRun implements StatementRunner.Watcher {
   @Override
   public void planned(PlanTotals totals, DoubleSupplier percent) {
     query.meter().plan(totals);
+    totals.warnings().forEach(query::warn);
     query.meter().planned(System.nanoTime() - planStart);
     query.meter().watch(percent);
     query.moveTo(QueryState.RUNNING);

@@ -3,7 +3,6 @@ package dev.weir.engine.lineage;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.engine.resolve.Pin;
-import dev.weir.engine.resolve.RelationKey;
 import dev.weir.engine.resolve.Resolution;
 import dev.weir.engine.resolve.ResolvedRelation;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedSchemaView;
@@ -76,7 +75,7 @@ public record QuerySources(
       return new QuerySources(List.of(), List.of(), List.of());
     }
     Function<TableReference, @Nullable ResolvedRelation> relations =
-        table -> resolution.relations().get(RelationKey.of(table, defaultNamespace, pin));
+        table -> resolution.relations().get(resolution.key(table, defaultNamespace, pin));
     return new QuerySources(
         names(statement.tables().values().stream().map(relations)),
         ColumnSources.of(statement, relations),

@@ -1,7 +1,6 @@
 package dev.weir.engine.outside;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import dev.weir.engine.outside.OutsideCatalog.TableName;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -26,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #value} makes of it, and filters it once more. Stateless.
  */
 interface DatabaseDialect {
+  int DECIMAL_DIGITS_MAX = 38;
 
   /** How a column is compared with values. */
   enum Comparison {
@@ -59,8 +59,15 @@ interface DatabaseDialect {
   /**
    * A query for all columns of all tables that the user may read: schema, table, column, type,
    * precision and scale or null, and comment; in their order.
+   *
+   * @param only the one table of interest; null: all
    */
-  OutsideQuery columns(ConnectionSettings settings);
+  OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only);
+
+  /** The scale of a column, for which {@link #columns} returned {@code declared}. */
+  default int scale(OutsideSession session, String type, int declared) throws SQLException {
+    return declared;
+  }
 
   /**
    * The type that values of a column get.
@@ -81,6 +88,27 @@ interface DatabaseDialect {
    * find: it compares texts by their bytes. More rows may come. Null when there is no such thing.
    */
   @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values);
+
+  /** The SQL for a value that {@link #compared} is compared with. It has one question mark. */
+  default String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
+    return "?";
+  }
+
+  /** A wider condition that lets the database use an index which {@link #compared} cannot use. */
+  default @Nullable OutsideQuery indexRange(
+      OutsideColumn column, Comparison how, Collection<?> values) {
+    return null;
+  }
+
+  /** How the values that {@link #fetched} selects become those of the column's type. */
+  default Conversion conversion(OutsideColumn column) {
+    return Conversion.NONE;
+  }
+
+  /** The select item for a column: {@link #read}, unless its conversion needs the original. */
+  default String fetched(OutsideColumn column) {
+    return read(column);
+  }
 
   /** Asks for rows. They end with the session. */
   default OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
@@ -138,11 +166,15 @@ interface DatabaseDialect {
     }
     return switch (type.typeId()) {
       case UUID -> UUID.fromString((String) value);
-      case DECIMAL ->
-          ((BigDecimal) value)
-              .setScale(((Types.DecimalType) type).scale(), RoundingMode.UNNECESSARY);
       default -> value;
     };
+  }
+
+  /** The type for a declared precision and scale. */
+  static Type decimal(int precision, int scale) {
+    return precision <= DECIMAL_DIGITS_MAX
+        ? Types.DecimalType.of(precision, scale)
+        : Types.DoubleType.get();
   }
 
   /** Whether values of a type are points in time, and not what a clock shows. */

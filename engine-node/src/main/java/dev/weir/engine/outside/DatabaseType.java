@@ -31,6 +31,11 @@ public enum DatabaseType {
     return dialect.rows(session, query);
   }
 
+  /** How the fetched values of a column become those of its type. */
+  public Conversion conversion(OutsideColumn column) {
+    return dialect.conversion(column);
+  }
+
   DatabaseDialect dialect() {
     return dialect;
   }

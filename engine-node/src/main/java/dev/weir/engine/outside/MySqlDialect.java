@@ -1,15 +1,20 @@
 package dev.weir.engine.outside;
 
+import dev.weir.engine.outside.OutsideCatalog.TableName;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Properties;
 import java.util.Set;
 import org.apache.iceberg.types.Type;
@@ -20,8 +25,11 @@ import org.mariadb.jdbc.Driver;
 
 /** MySQL and MariaDB. What others call a schema is a database there. */
 final class MySqlDialect implements DatabaseDialect {
-  private static final int DECIMAL_DIGITS_MAX = 38;
   private static final int BITS_OF_LONG = 63;
+  private static final int MICROS_DIGITS = 6;
+
+  /** Exceeds the offset of every time zone. */
+  private static final Duration OFFSET_MAX = Duration.ofDays(1);
 
   /** A type, whether it is unsigned, and the character set of a text. */
   private static final String COLUMNS =
@@ -39,9 +47,10 @@ final class MySqlDialect implements DatabaseDialect {
 
   /**
    * Without modes texts are quoted in one way and no value is an error. The server ends a
-   * connection that reads nothing for {@code net_write_timeout} seconds, 60 when not set.
+   * connection that reads nothing for {@code net_write_timeout} seconds, 60 when not set. The time
+   * zone stays the server's, because views compute dates with it.
    */
-  private static final String SESSION = "sql_mode='',time_zone='+00:00',net_write_timeout=600";
+  private static final String SESSION = "sql_mode='',net_write_timeout=600";
 
   @Override
   public int port(boolean tls) {
@@ -65,6 +74,7 @@ final class MySqlDialect implements DatabaseDialect {
     properties.setProperty("jdbcCompliantTruncation", "false"); // it would set a mode
     properties.setProperty("tinyInt1isBit", "false");
     properties.setProperty("yearIsDateType", "false");
+    properties.setProperty("forceConnectionTimeZoneToSession", "false");
     properties.setProperty("sessionVariables", SESSION);
     properties.setProperty("initSql", "SET SESSION TRANSACTION READ ONLY");
     if (authority != null) {
@@ -83,7 +93,11 @@ final class MySqlDialect implements DatabaseDialect {
 
   /** Of the database that the connection names, unless it names schemas. */
   @Override
-  public OutsideQuery columns(ConnectionSettings settings) {
+  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+    if (only != null) {
+      return new OutsideQuery(
+          COLUMNS + " = ? AND table_name = ?" + ORDER, List.of(only.schema(), only.table()));
+    }
     String wanted =
         settings.schemas().isEmpty()
             ? " = DATABASE()"
@@ -104,10 +118,7 @@ final class MySqlDialect implements DatabaseDialect {
       case "bigint" -> unsigned ? Types.DecimalType.of(20, 0) : Types.LongType.get();
       case "float" -> Types.FloatType.get();
       case "double" -> Types.DoubleType.get();
-      case "decimal" ->
-          precision <= DECIMAL_DIGITS_MAX
-              ? Types.DecimalType.of(precision, scale)
-              : Types.DoubleType.get();
+      case "decimal" -> DatabaseDialect.decimal(precision, scale);
       case "date" -> Types.DateType.get();
       case "datetime" -> Types.TimestampType.withoutZone();
       case "timestamp" -> Types.TimestampType.withZone();
@@ -137,9 +148,11 @@ final class MySqlDialect implements DatabaseDialect {
       case "decimal" -> column.type().typeId() == Type.TypeID.DOUBLE ? number(name, "0e0") : name;
       case "bit" -> column.type().typeId() == Type.TypeID.BOOLEAN ? name : number(name, "0");
       // There are days that no calendar has, such as 2024-00-00.
-      case "date", "datetime", "timestamp" ->
+      case "date", "datetime" ->
           "IF(DAYOFMONTH(%1$s) BETWEEN 1 AND DAYOFMONTH(LAST_DAY(%1$s)), %1$s, NULL)"
               .formatted(name);
+      // Local times are ambiguous when daylight saving time ends. 0 is 0000-00-00.
+      case "timestamp" -> "NULLIF(UNIX_TIMESTAMP(" + name + "), 0)";
       case "geometry",
           "point",
           "linestring",
@@ -154,6 +167,29 @@ final class MySqlDialect implements DatabaseDialect {
           column.type().typeId() == Type.TypeID.STRING && charset(column).isEmpty()
               ? "CAST(" + name + " AS CHAR)"
               : name;
+    };
+  }
+
+  @Override
+  public Conversion conversion(OutsideColumn column) {
+    return switch (word(column.source())) {
+      case "date", "datetime", "timestamp" -> Conversion.INVALID_DATE_TO_NULL;
+      case "decimal" ->
+          column.type().typeId() == Type.TypeID.DOUBLE
+              ? Conversion.ROUND_TO_DOUBLE
+              : Conversion.NONE;
+      default -> Conversion.NONE;
+    };
+  }
+
+  @Override
+  public String fetched(OutsideColumn column) {
+    String name = quote(column.name());
+    return switch (conversion(column)) {
+      case ROUND_TO_DOUBLE -> name;
+      case INVALID_DATE_TO_NULL ->
+          "COALESCE(CAST(" + read(column) + " AS CHAR), LEFT(" + name + ", 0))";
+      default -> read(column);
     };
   }
 
@@ -180,9 +216,36 @@ final class MySqlDialect implements DatabaseDialect {
       // A year would be compared with 70 as with 1970.
       case INTEGER ->
           column.source().equals("year") ? number(quote(column.name()), "0") : read(column);
-      case FLOAT, DATE, TIMESTAMP -> quote(column.name());
+      case FLOAT, DATE -> quote(column.name());
+      case TIMESTAMP ->
+          DatabaseDialect.isInstant(column.type()) ? read(column) : quote(column.name());
       default -> read(column);
     };
+  }
+
+  /** Bounds in local time, wide enough for any time zone of the session. */
+  @Override
+  public @Nullable OutsideQuery indexRange(
+      OutsideColumn column, Comparison how, Collection<?> values) {
+    if (!DatabaseDialect.isInstant(column.type())) {
+      return null;
+    }
+    LongSummaryStatistics micros = values.stream().mapToLong(Long.class::cast).summaryStatistics();
+    LocalDateTime from = utc(micros.getMin()).minus(OFFSET_MAX);
+    LocalDateTime to = utc(micros.getMax()).plus(OFFSET_MAX);
+    if (from.getYear() < 1970 || to.getYear() > 2037) {
+      return null; // beyond the range of TIMESTAMP
+    }
+    String name = quote(column.name());
+    return switch (how) {
+      case LESS -> new OutsideQuery(name + " <= ?", List.of(to));
+      case GREATER -> new OutsideQuery(name + " >= ?", List.of(from));
+      default -> new OutsideQuery(name + " BETWEEN ? AND ?", List.of(from, to));
+    };
+  }
+
+  private static LocalDateTime utc(long micros) {
+    return LocalDateTime.ofInstant(Instant.EPOCH.plus(micros, ChronoUnit.MICROS), ZoneOffset.UTC);
   }
 
   /** Whether a character set surely has all letters; with others a comparison is an error. */
@@ -195,24 +258,15 @@ final class MySqlDialect implements DatabaseDialect {
     };
   }
 
-  /** The session has the time zone UTC, of which the driver knows nothing. */
+  /** An instant is compared and read as seconds since the epoch. */
   @Override
   public Object parameter(Object value, Type type) {
     Object parameter = DatabaseDialect.super.parameter(value, type);
     return switch (parameter) {
-      case OffsetDateTime instant -> instant.toLocalDateTime();
+      case OffsetDateTime _ -> BigDecimal.valueOf((Long) value, MICROS_DIGITS);
       case Float real -> real.doubleValue(); // 0.1 would be a decimal there, which no float equals
       default -> parameter;
     };
-  }
-
-  @Override
-  public @Nullable Object value(ResultSet rows, int index, Type type) throws SQLException {
-    if (DatabaseDialect.isInstant(type)) {
-      LocalDateTime utc = rows.getObject(index, LocalDateTime.class);
-      return utc == null ? null : utc.atOffset(ZoneOffset.UTC);
-    }
-    return DatabaseDialect.super.value(rows, index, type);
   }
 
   @Override

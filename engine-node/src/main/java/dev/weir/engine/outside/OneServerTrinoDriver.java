@@ -11,11 +11,19 @@ import java.net.HttpURLConnection;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Trino's driver, which asks one server only. Each answer of Trino says where the next one is, and
- * the driver would send the password there, or ask an address that {@link ConnectionGuard} closes.
+ * Trino's driver, restricted to the host of the connection. Each response names the next URI, and
+ * the driver would send the password there, or call an address that {@link ConnectionGuard} closes.
+ *
+ * <p>For that reason it does not offer the spooling protocol, whose segments are on other hosts.
+ * The server then returns all rows itself.
  */
 final class OneServerTrinoDriver extends NonRegisteringTrinoDriver {
+  private static final String SPOOLING_HEADER = "X-Trino-Query-Data-Encoding";
 
+  /**
+   * Called twice for a connection: for statements and for segments. Only a statement goes to the
+   * configured host for certain, so only its POST sets the host, and every segment is refused.
+   */
   @Override
   protected Call.Factory wrapClient(OkHttpClient client) {
     AtomicReference<String> server = new AtomicReference<>();
@@ -24,11 +32,14 @@ final class OneServerTrinoDriver extends NonRegisteringTrinoDriver {
         .followRedirects(false)
         .addInterceptor(
             chain -> {
-              String host = chain.request().url().host();
-              boolean first = server.compareAndSet(null, host);
-              return first || host.equals(server.get())
-                  ? chain.proceed(chain.request())
-                  : refusal(chain.request(), host);
+              Request request = chain.request();
+              String host = request.url().host();
+              if (request.method().equals("POST")) {
+                server.compareAndSet(null, host);
+              }
+              return host.equals(server.get())
+                  ? chain.proceed(request.newBuilder().removeHeader(SPOOLING_HEADER).build())
+                  : refusal(request, host);
             })
         .build();
   }

@@ -30,6 +30,12 @@ final class OutsideFailures {
           database + " refuses the user or the password: " + text,
           "Correct the secret " + settings.secret() + "; it is read each time.");
     }
+    if (state.startsWith("22")) {
+      return failure(
+          ErrorCode.VALUE_ERROR,
+          "a value in " + database + " cannot be read: " + text,
+          "Exclude the row with a filter, or convert the column in a view in the database.");
+    }
     return switch (state) {
       case "42P01", "42S02", "3F000" ->
           failure(

@@ -17,6 +17,7 @@ import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.ExpressionVisitors;
 import org.apache.iceberg.expressions.ExpressionVisitors.BoundExpressionVisitor;
 import org.apache.iceberg.expressions.Literal;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public record OutsideQuery(String sql, List<Object> parameters) {
     Condition where = condition(new Writer(dialect, all), table.schema(), condition);
     String sql =
         columns.stream()
-            .map(column -> dialect.read(all.get(column.fieldId())))
+            .map(column -> dialect.fetched(all.get(column.fieldId())))
             .collect(Collectors.joining(", ", "SELECT ", " FROM "));
     sql += dialect.quote(table.outsideSchema()) + "." + dialect.quote(table.name().name());
     if (where != null) {
@@ -122,7 +123,11 @@ public record OutsideQuery(String sql, List<Object> parameters) {
 
     @Override
     public <T> Condition notNull(BoundReference<T> column) {
-      return new Condition(dialect.quote(column(column).name()) + " IS NOT NULL", List.of());
+      OutsideColumn source = column(column);
+      // In PostgreSQL, IS NOT NULL is false for a composite value that has a NULL field.
+      boolean text = source.type().typeId() == Type.TypeID.STRING;
+      String value = text ? dialect.read(source) : dialect.quote(source.name());
+      return new Condition(value + " IS NOT NULL", List.of());
     }
 
     @Override
@@ -182,9 +187,17 @@ public record OutsideQuery(String sql, List<Object> parameters) {
       OutsideColumn column = column(reference);
       String compared = dialect.compared(column, how, values);
       Function<Object, Object> convert = value -> dialect.parameter(value, column.type());
-      return compared == null
-          ? null
-          : new Condition(compared + comparison, values.stream().map(convert).toList());
+      if (compared == null) {
+        return null;
+      }
+      Condition exact =
+          new Condition(
+              compared + comparison.replace("?", dialect.placeholder(column, how, values)),
+              values.stream().map(convert).toList());
+      OutsideQuery range = dialect.indexRange(column, how, values);
+      return range == null
+          ? exact
+          : new Condition(range.sql(), range.parameters()).with(" AND ", exact);
     }
 
     private OutsideColumn column(BoundReference<?> reference) {

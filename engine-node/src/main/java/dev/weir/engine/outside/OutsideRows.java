@@ -11,7 +11,8 @@ public interface OutsideRows {
   boolean next() throws SQLException;
 
   /**
-   * A value of the row as the SQL engine takes it.
+   * A value of the row. As in the PostgreSQL driver, the constants MIN and MAX of the date and
+   * timestamp classes stand for the infinities, and {@code LocalTime.MAX} stands for 24:00.
    *
    * @param index of the column, from 1
    * @param type that the column has in the catalog

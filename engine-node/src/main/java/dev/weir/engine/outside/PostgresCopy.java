@@ -13,7 +13,6 @@ import java.time.ZoneOffset;
 import java.util.Iterator;
 import java.util.UUID;
 import org.apache.iceberg.types.Type;
-import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.copy.CopyOut;
 
@@ -138,7 +137,7 @@ final class PostgresCopy implements OutsideRows {
       case LONG -> row.getLong();
       case FLOAT -> row.getFloat();
       case DOUBLE -> row.getDouble();
-      case DECIMAL -> decimal().setScale(((Types.DecimalType) type).scale());
+      case DECIMAL -> decimal();
       case DATE -> day(row.getInt());
       case TIME -> {
         long nanos = row.getLong() * 1_000; // 24:00 is one
@@ -185,7 +184,7 @@ final class PostgresCopy implements OutsideRows {
     int sign = row.getShort();
     row.getShort(); // digits to show
     if (sign != 0 && sign != NEGATIVE) {
-      throw new SQLException("a number is NaN or infinite, which no DECIMAL can be", "22003");
+      throw new SQLException("NaN is not a value of DECIMAL", "22003");
     }
     BigInteger digits = BigInteger.ZERO;
     for (int i = 0; i < groups; i++) {

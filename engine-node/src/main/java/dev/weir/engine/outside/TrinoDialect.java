@@ -1,5 +1,6 @@
 package dev.weir.engine.outside;
 
+import dev.weir.engine.outside.OutsideCatalog.TableName;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class TrinoDialect implements DatabaseDialect {
 
   @Override
   public Set<String> properties() {
-    return Set.of("clientTags", "disableCompression", "roles", "sessionProperties");
+    return Set.of("clientTags", "disableCompression", "roles", "sessionProperties", "timezone");
   }
 
   /** With TLS the server always has to prove itself: it gets the password as it is. */
@@ -61,7 +62,7 @@ final class TrinoDialect implements DatabaseDialect {
     boolean tls = settings.requireTls() || authority != null;
     properties.putIfAbsent("user", "weir");
     properties.setProperty("source", "weir");
-    properties.setProperty("timezone", "UTC");
+    properties.putIfAbsent("timezone", "UTC");
     properties.setProperty("SSL", Boolean.toString(tls));
     if (!tls) {
       properties.remove("password"); // Trino takes none without TLS
@@ -75,7 +76,12 @@ final class TrinoDialect implements DatabaseDialect {
 
   /** Only of the schemas that are wanted: a catalog may have many, and each costs time. */
   @Override
-  public OutsideQuery columns(ConnectionSettings settings) {
+  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+    if (only != null) {
+      return new OutsideQuery(
+          COLUMNS + " AND table_schema = ? AND table_name = ?" + ORDER,
+          List.of(only.schema(), only.table()));
+    }
     List<String> schemas = settings.schemas();
     String wanted =
         schemas.isEmpty()
@@ -130,7 +136,11 @@ final class TrinoDialect implements DatabaseDialect {
     String source = column.source();
     return switch (column.type().typeId()) {
       case STRING -> text(name, source);
-      case LIST -> json(name);
+      case LIST ->
+          // As strings, because the SQL engine parses JSON numbers as doubles.
+          column.elementType().typeId() == Type.TypeID.DECIMAL
+              ? json(cast(name, "array(varchar)"), "array(varchar)")
+              : json(name, source);
       case TIME, TIMESTAMP -> {
         Matcher parts = TYPE.matcher(source);
         boolean finer =
@@ -147,13 +157,13 @@ final class TrinoDialect implements DatabaseDialect {
       case "varchar" -> name;
       case "char" -> "rtrim(" + cast(name, "varchar") + ")"; // it is filled with spaces
       case "json" -> "json_format(" + name + ")";
-      case "array", "map", "row" -> json(name);
+      case "array", "map", "row" -> json(name, source);
       default -> cast(name, "varchar");
     };
   }
 
-  private static String json(String name) {
-    return "json_format(" + cast(name, "json") + ")";
+  private static String json(String name, String source) {
+    return "json_format(" + TrinoJson.of(name, source) + ")";
   }
 
   private static String cast(String name, String type) {
@@ -177,7 +187,12 @@ final class TrinoDialect implements DatabaseDialect {
     };
   }
 
-  /** The session has the time zone UTC. */
+  /** The time zone of the session can be any: the connection or the server may set it. */
+  @Override
+  public String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
+    return DatabaseDialect.isInstant(column.type()) ? "with_timezone(?, 'UTC')" : "?";
+  }
+
   @Override
   public Object parameter(Object value, Type type) {
     Object parameter = DatabaseDialect.super.parameter(value, type);

@@ -16,17 +16,23 @@ import java.util.TreeMap;
 public final class OrderedColumns {
   private OrderedColumns() {}
 
-  /** Names of the columns, by the full name of their table or view in lower case. */
+  /** Names of the columns, keyed as in {@link dev.weir.engine.resolve.ViewDefinition#ordered}. */
   public static Map<String, List<String>> of(
       ParsedStatement statement, String defaultNamespace, Resolution resolution) {
     NeededColumns needed = NeededColumns.of(statement);
     Map<String, List<String>> columns = new TreeMap<>();
     for (JsonNode node : statement.tables().keySet()) {
       RelationKey key =
-          RelationKey.of(statement.tables().get(node), defaultNamespace, resolution.general());
+          resolution.key(statement.tables().get(node), defaultNamespace, resolution.general());
       ResolvedRelation relation = resolution.relations().get(key);
       // What is pinned by itself never changes.
-      if (relation != null && key.pin().equals(resolution.general()) && needed.inOrder(node)) {
+      if (relation == null || !key.pin().equals(resolution.general())) {
+        continue;
+      }
+      if (resolution.caseVariants(key.name()).size() > 1) {
+        // Each variant has an entry, or a lookup would fall back to that of the lower-case one.
+        columns.put(relation.name().toString(), relation.columns());
+      } else if (needed.inOrder(node)) {
         columns.put(relation.name().folded().toString(), relation.columns());
       }
     }

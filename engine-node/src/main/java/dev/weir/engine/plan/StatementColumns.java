@@ -90,7 +90,7 @@ public final class StatementColumns {
   private void read(ParsedStatement statement, String namespace, Pin pin) {
     NeededColumns needed = NeededColumns.of(statement);
     for (JsonNode node : statement.tables().keySet()) {
-      add(RelationKey.of(statement.tables().get(node), namespace, pin), needed.of(node));
+      add(resolution.key(statement.tables().get(node), namespace, pin), needed.of(node));
     }
   }
 

@@ -84,7 +84,7 @@ public final class TablePredicates {
           });
     }
     for (Map.Entry<JsonNode, TableReference> entry : statement.tables().entrySet()) {
-      RelationKey key = RelationKey.of(entry.getValue(), namespace, pin);
+      RelationKey key = resolution.key(entry.getValue(), namespace, pin);
       Expression expression = found.getOrDefault(entry.getKey(), Expressions.alwaysTrue());
       predicates.merge(key, expression, Expressions::or);
     }

@@ -2,10 +2,13 @@ package dev.weir.engine.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
 import dev.weir.engine.sql.SqlText;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
 
@@ -46,6 +49,30 @@ public final class DistinctColumns {
           "table " + table + " has fields that SQL does not tell apart: " + clash.getMessage(),
           "Rename one with the engine that made the table.",
           clash);
+    }
+  }
+
+  /**
+   * A column that was renamed because its name differs from another only in case must not escape a
+   * mask on its name in the database.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  static void requireMasksApply(ResolvedOutsideTable table) {
+    Set<String> masked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    masked.addAll(table.policy().getColumnMasksMap().keySet());
+    for (NestedField column : table.schema().columns()) {
+      String original = table.outsideName(column);
+      if (masked.contains(original) && !masked.contains(column.name())) {
+        throw new WeirException(
+            ErrorCode.PERMISSION_DENIED,
+            "the mask of the column "
+                + original
+                + " of "
+                + table.name()
+                + " is ambiguous: the database has several columns of that name in different case",
+            "Ask an administrator to mask the column " + column.name() + " too.");
+      }
     }
   }
 

@@ -32,7 +32,7 @@ public final class PinnedRelations implements RelationSource {
   public PinnedRelations(List<Relation> relations, @Nullable String schemaRows) {
     this.schemaRows = schemaRows;
     for (Relation relation : relations) {
-      this.relations.put(RelationName.of(relation.getName()).folded(), relation);
+      this.relations.put(RelationName.of(relation.getName()), relation);
     }
   }
 
@@ -71,7 +71,7 @@ public final class PinnedRelations implements RelationSource {
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveResponse.Builder response = ResolveResponse.newBuilder();
     for (RelationName name : names) {
-      Relation known = relations.get(name.folded());
+      Relation known = relations.get(name);
       response.addRelations(
           known == null ? Relation.newBuilder().setName(name.toProto()).build() : known);
     }

@@ -101,8 +101,9 @@ public final class RelationResolver {
       unfolding.unfold(statement);
       if (unfolding.missing.isEmpty()) {
         closures.put(closureKey, Set.copyOf(unfolding.used));
-        ViewCycles.check(unfolding.relations, limits.viewDepthMax());
-        return new Resolution(unfolding.relations, general);
+        Resolution resolution = new Resolution(unfolding.relations, general, unfolding.names);
+        ViewCycles.check(resolution, limits.viewDepthMax());
+        return resolution;
       }
       // Ask for all of it again, not only for what is new: the answer is of one point in the log.
       names.addAll(unfolding.missing);
@@ -121,6 +122,7 @@ public final class RelationResolver {
     private final String defaultNamespace;
     private final Pin general;
     private final Map<RelationKey, ResolvedRelation> relations = new LinkedHashMap<>();
+    private final Map<RelationName, RelationName> names = new LinkedHashMap<>();
     private final Set<RelationName> missing = new LinkedHashSet<>();
     private final Set<RelationName> used = new LinkedHashSet<>();
 
@@ -145,16 +147,13 @@ public final class RelationResolver {
       while (!open.isEmpty()) {
         Scope scope = open.poll();
         for (TableReference reference : scope.statement().tables().values()) {
-          RelationKey key = RelationKey.of(reference, scope.namespace(), scope.pin());
-          if (!relations.containsKey(key)) {
-            resolve(reference, scope, key, open);
-          }
+          resolve(reference, scope, open);
         }
       }
     }
 
-    private void resolve(
-        TableReference reference, Scope scope, RelationKey key, Deque<Scope> open) {
+    private void resolve(TableReference reference, Scope scope, Deque<Scope> open) {
+      Pin pin = Pin.of(reference, scope.pin());
       RelationName written = RelationName.of(reference.path(), scope.namespace());
       if (SchemaViews.contains(written.folded())) {
         if (reference.atUnit() != null) {
@@ -163,12 +162,23 @@ public final class RelationResolver {
               written + " tells what there is now, not what there was",
               "Leave AT out.");
         }
-        relations.put(key, spellings.schema(metadata).named(written.folded(), key.pin()));
+        RelationName name = written.folded();
+        names.put(written, name);
+        relations.putIfAbsent(
+            new RelationKey(name, pin), spellings.schema(metadata).named(name, pin));
         return;
       }
-      Relation relation = answers.get(written.folded());
+      Relation relation = answers.get(written);
       if (relation == null) {
         missing.add(written);
+        return;
+      }
+      authorise(relation, written, reference, scope);
+      RelationName name = RelationName.of(relation.getName());
+      names.put(written, name);
+      used.add(written);
+      RelationKey key = new RelationKey(name, pin);
+      if (relations.containsKey(key)) {
         return;
       }
       if (relations.size() >= limits.tablesMax()) {
@@ -177,19 +187,15 @@ public final class RelationResolver {
             "the statement reads more than " + limits.tablesMax() + " tables and views",
             "Split it.");
       }
-      authorise(relation, written, reference, scope);
-      RelationName name = RelationName.of(relation.getName());
-      used.add(name);
       if (relation.getKind() == RelationKind.TABLE) {
-        relations.put(key, table(name, relation, key.pin()));
+        relations.put(key, table(name, relation, pin));
       } else if (isOutside(relation)) {
-        relations.put(key, outside(name, relation, reference, key.pin()));
+        relations.put(key, outside(name, relation, reference, pin));
       } else {
-        ResolvedView view = view(name, relation, key.pin());
+        ResolvedView view = view(name, relation, pin);
         relations.put(key, view);
         ViewDefinition definition = view.definition();
-        open.add(
-            new Scope(definition.statement(), definition.defaultNamespace(), key.pin(), false));
+        open.add(new Scope(definition.statement(), definition.defaultNamespace(), pin, false));
       }
     }
 
@@ -251,13 +257,16 @@ public final class RelationResolver {
     }
     ViewMetadata view = metadata.view(relation.getMetadataLocation());
     DistinctColumns.require(name.toString(), view.schema());
-    return new ResolvedOutsideTable(
-        name,
-        relation.getPolicy(),
-        pin,
-        view.schema(),
-        view.properties().getOrDefault(ResolvedOutsideTable.TYPES, "").lines().toList(),
-        relation.getMetadataLocation());
+    ResolvedOutsideTable table =
+        new ResolvedOutsideTable(
+            name,
+            relation.getPolicy(),
+            pin,
+            view.schema(),
+            view.properties(),
+            relation.getMetadataLocation());
+    DistinctColumns.requireMasksApply(table);
+    return table;
   }
 
   private ResolvedView view(RelationName name, Relation relation, Pin pin) {

@@ -18,12 +18,38 @@ import org.jspecify.annotations.Nullable;
  *
  * @param relations by what the statement, or a view behind it, calls them
  * @param general the pin of tables that the statement does not pin itself
+ * @param spellings the catalog's name for each name as a reference writes it
  */
-public record Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
+public record Resolution(
+    Map<RelationKey, ResolvedRelation> relations,
+    Pin general,
+    Map<RelationName, RelationName> spellings) {
+
+  /** For references that are all spelled as in the catalog. */
+  public Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
+    this(relations, general, Map.of());
+  }
+
+  /** The key of a reference in a query with that default namespace and pin. */
+  public RelationKey key(TableReference reference, String defaultNamespace, Pin pin) {
+    RelationName written = RelationName.of(reference.path(), defaultNamespace);
+    return new RelationKey(spellings.getOrDefault(written, written), Pin.of(reference, pin));
+  }
+
+  /** The relations whose names equal {@code name} except for case, itself included, sorted. */
+  public List<RelationName> caseVariants(RelationName name) {
+    RelationName folded = name.folded();
+    return relations.keySet().stream()
+        .map(RelationKey::name)
+        .filter(other -> other.folded().equals(folded))
+        .distinct()
+        .sorted(Comparator.comparing(RelationName::toString))
+        .toList();
+  }
 
   /** What a reference of a query reads. Never null: resolving would have failed. */
   public ResolvedRelation find(TableReference reference, String defaultNamespace, Pin pin) {
-    return relations.get(RelationKey.of(reference, defaultNamespace, pin));
+    return relations.get(key(reference, defaultNamespace, pin));
   }
 
   /** The tables, in the order of their names, and of their pins where one is there twice. */

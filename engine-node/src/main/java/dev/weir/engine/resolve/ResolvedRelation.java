@@ -3,7 +3,9 @@ package dev.weir.engine.resolve;
 import dev.weir.contracts.meta.v1.Policy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
@@ -71,7 +73,7 @@ public sealed interface ResolvedRelation {
    * Its name alone says which table it is, so whoever may write to the catalog cannot make it lead
    * to another one.
    *
-   * @param outsideTypes of its columns as the database names them, as far as they are known
+   * @param properties of the view
    * @param metadataLocation of the view
    */
   record ResolvedOutsideTable(
@@ -79,7 +81,7 @@ public sealed interface ResolvedRelation {
       Policy policy,
       Pin pin,
       Schema schema,
-      List<String> outsideTypes,
+      Map<String, String> properties,
       String metadataLocation)
       implements ResolvedSource {
     /** The property of a view that says it is such a table. */
@@ -88,9 +90,26 @@ public sealed interface ResolvedRelation {
     /** The property with the types of its columns there, one a line. */
     public static final String TYPES = "weir.connection.types";
 
+    /** Prefix of the properties that map a renamed column to its name in the database. */
+    public static final String COLUMN = "weir.connection.column.";
+
     @Override
     public String version() {
       return metadataLocation;
+    }
+
+    /** The types of its columns as the database names them, as far as they are known. */
+    public List<String> outsideTypes() {
+      return properties.getOrDefault(TYPES, "").lines().toList();
+    }
+
+    /** The name of a column in the database. */
+    public String outsideName(NestedField column) {
+      String original = properties.get(COLUMN + column.name());
+      // Anyone who may write to the catalog can set the property: it must not reach other columns.
+      boolean renamed =
+          original != null && column.name().matches(Pattern.quote(original) + "_+\\d+");
+      return renamed ? original : column.name();
     }
 
     /** Name of the connection. */

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds relations whatever the case of their names, as the SQL engine does, though the catalog
- * tells cases apart. The list of all names is asked for only when a name is not there as written.
- * Used for one statement by one thread.
+ * Finds relations whatever the case of their names, as the SQL engine does, though the catalog is
+ * case-sensitive. The exact spelling wins, so that {@code stock} and {@code "Stock"} can be two
+ * tables. All names are listed only when a name does not exist as written. Used for one statement
+ * by one thread.
  */
 final class Spellings {
   private final RelationSource meta;
@@ -33,7 +33,10 @@ final class Spellings {
     this.caller = caller;
   }
 
-  /** What {@code names} mean, by their folded form, all at one point in the catalog's log. */
+  /**
+   * The relation for each of {@code names}, all at one point in the catalog's log. An ambiguous
+   * name has none.
+   */
   Map<RelationName, Relation> resolve(Collection<RelationName> names) {
     if (names.isEmpty()) {
       return Map.of();
@@ -43,30 +46,46 @@ final class Spellings {
     for (Map.Entry<RelationName, Relation> answer : answers.entrySet()) {
       if (answer.getValue().getKind() == RelationKind.RELATION_KIND_UNSPECIFIED
           && !spelled.containsKey(answer.getKey())) {
-        for (RelationName candidate : all()) {
-          if (candidate.folded().equals(answer.getKey())) {
-            spelled.put(answer.getKey(), candidate);
-            respelled = true;
-          }
+        List<RelationName> closest = closest(answer.getKey());
+        if (closest.size() == 1) {
+          spelled.put(answer.getKey(), closest.getFirst());
+          respelled = true;
         }
       }
     }
     return respelled ? ask(names) : answers;
   }
 
+  /** The names that differ only in case and match best, level by level from the outermost. */
+  private List<RelationName> closest(RelationName written) {
+    RelationName folded = written.folded();
+    List<RelationName> candidates =
+        all().stream().filter(name -> name.folded().equals(folded)).toList();
+    List<String> levels = levels(written);
+    for (int level = 0; level < levels.size(); level++) {
+      candidates = prefer(candidates, level, levels.get(level));
+      candidates = prefer(candidates, level, levels.get(level).toLowerCase(Locale.ROOT));
+    }
+    return candidates;
+  }
+
+  private static List<RelationName> prefer(List<RelationName> names, int level, String spelling) {
+    List<RelationName> matching =
+        names.stream().filter(name -> levels(name).get(level).equals(spelling)).toList();
+    return matching.isEmpty() ? names : matching;
+  }
+
+  private static List<String> levels(RelationName name) {
+    return List.of(name.toString().split("\\.", -1));
+  }
+
   private Map<RelationName, Relation> ask(Collection<RelationName> names) {
-    Set<RelationName> distinct = new LinkedHashSet<>();
-    names.forEach(name -> distinct.add(spelled.getOrDefault(name.folded(), name)));
+    List<RelationName> distinct =
+        names.stream().map(name -> spelled.getOrDefault(name, name)).distinct().toList();
     List<Relation> relations = meta.resolve(caller, distinct).getRelationsList();
     Map<RelationName, Relation> answers = new LinkedHashMap<>();
-    int index = 0;
-    for (RelationName name : distinct) {
-      Relation relation = relations.get(index++);
-      // Two spellings of one name: the one that exists wins.
-      answers.merge(
-          name.folded(),
-          relation,
-          (a, b) -> a.getKind() == RelationKind.RELATION_KIND_UNSPECIFIED ? b : a);
+    for (RelationName name : names) {
+      answers.put(name, relations.get(distinct.indexOf(spelled.getOrDefault(name, name))));
     }
     return answers;
   }
@@ -76,6 +95,10 @@ final class Spellings {
     List<String> known = SchemaViews.in(written.namespace());
     if (!known.isEmpty()) {
       return "There are " + String.join(", ", known) + ".";
+    }
+    List<RelationName> ambiguous = closest(written);
+    if (ambiguous.size() > 1) {
+      return "Write the name in its exact case, as one of " + ambiguous + ".";
     }
     List<String> names = new ArrayList<>();
     for (RelationName name : all()) {

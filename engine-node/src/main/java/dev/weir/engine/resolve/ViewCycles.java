@@ -12,19 +12,19 @@ import java.util.stream.Collectors;
 
 /** Finds views that lead back to themselves, and views that are nested too deeply. Pure. */
 final class ViewCycles {
-  private final Map<RelationKey, ResolvedRelation> relations;
+  private final Resolution resolution;
   private final int depthMax;
   private final Map<RelationKey, Integer> depths = new HashMap<>();
   private final List<RelationKey> path = new ArrayList<>();
 
-  private ViewCycles(Map<RelationKey, ResolvedRelation> relations, int depthMax) {
-    this.relations = relations;
+  private ViewCycles(Resolution resolution, int depthMax) {
+    this.resolution = resolution;
     this.depthMax = depthMax;
   }
 
-  static void check(Map<RelationKey, ResolvedRelation> relations, int depthMax) {
-    ViewCycles cycles = new ViewCycles(relations, depthMax);
-    relations.keySet().forEach(cycles::depth);
+  static void check(Resolution resolution, int depthMax) {
+    ViewCycles cycles = new ViewCycles(resolution, depthMax);
+    resolution.relations().keySet().forEach(cycles::depth);
   }
 
   private int depth(RelationKey key) {
@@ -32,7 +32,7 @@ final class ViewCycles {
     if (known != null) {
       return known;
     }
-    if (!(relations.get(key) instanceof ResolvedView view)) {
+    if (!(resolution.relations().get(key) instanceof ResolvedView view)) {
       depths.put(key, 0);
       return 0;
     }
@@ -59,7 +59,7 @@ final class ViewCycles {
       deepest =
           Math.max(
               deepest,
-              depth(RelationKey.of(reference, view.definition().defaultNamespace(), view.pin())));
+              depth(resolution.key(reference, view.definition().defaultNamespace(), view.pin())));
     }
     path.removeLast();
     depths.put(key, deepest + 1);

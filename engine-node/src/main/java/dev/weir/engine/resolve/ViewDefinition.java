@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param defaultNamespace where its query looks up unqualified names
  * @param columns names of its columns; empty: those of its query
  * @param ordered columns that its query takes in their order, as they were when the view was made,
- *     by the full name of their table or view in lower case
+ *     by the full name of their table or view: in lower case, unless two differ only in case
  * @param loneStar the relation when it is {@code SELECT *} from one: then it also shows the columns
  *     that came later; null for every other view
  */
@@ -94,7 +94,7 @@ public record ViewDefinition(
 
   /** The columns that the query takes in their order from that relation; null: it does not. */
   @Nullable List<String> orderedOf(RelationName relation) {
-    return ordered.get(keyOf(relation));
+    return ordered.getOrDefault(relation.toString(), ordered.get(keyOf(relation)));
   }
 
   /** How {@link #ordered} calls a relation. */

@@ -55,6 +55,9 @@ class MySqlTablesIT {
     "local IS NULL",
     "local = '2024-05-01 12:00:00.25'",
     "seen = '2024-05-01 10:00:00Z'",
+    "seen >= '2024-05-01 10:00:00Z'",
+    "seen <= '2024-05-01 10:00:00Z'",
+    "seen > '1900-01-01'",
     "seen IS NULL",
     "flag",
     "flag = false",
@@ -98,12 +101,16 @@ class MySqlTablesIT {
         INSERT INTO `Odd ``One``` VALUES (1, 'a'), (2, 'it''s \\\\ here');
         CREATE VIEW slow AS SELECT SLEEP(600) AS nothing;
         CREATE DATABASE other;
+        CREATE VIEW clock AS SELECT TIME(seen) AS local_time, seen FROM kinds WHERE id = 1;
+        CREATE TABLE bins (n int); INSERT INTO bins VALUES (1);
+        CREATE TABLE Bins (n int); INSERT INTO Bins VALUES (20);
+        CREATE TABLE drifts (a int, b int); INSERT INTO drifts VALUES (1, 2);
         """);
     Path secret = Files.createDirectories(folder.resolve("secrets/shop-reader"));
     Files.writeString(secret.resolve("username"), TestingPostgres.USER);
     Files.writeString(secret.resolve("password"), TestingPostgres.PASSWORD);
     node = TestingNode.withStatements(folder);
-    assertThat(json(create("erp", "shop", ""))).matches("\\[\\[\"MariaDB .*\",4]]");
+    assertThat(json(create("erp", "shop", ""))).matches("\\[\\[\"MariaDB .*\",8]]");
   }
 
   @AfterAll
@@ -163,6 +170,42 @@ class MySqlTablesIT {
           .as(condition)
           .isEqualTo(rows(query.replace("%s", "copy")));
     }
+  }
+
+  @Test
+  void shouldWarnOfRoundedNumbersAndInvalidDates() {
+    assertThat(node.run("SELECT huge, day, local, seen FROM erp.shop.kinds").status().warnings())
+        .satisfiesExactly(
+            warning -> assertThat(warning).contains("column huge", "rounded"),
+            warning -> assertThat(warning).contains("column day", "NULL"),
+            warning -> assertThat(warning).contains("column local", "NULL"),
+            warning -> assertThat(warning).contains("column seen", "NULL"));
+    assertThat(
+            node.run("SELECT huge, day, local, seen FROM erp.shop.kinds WHERE id = 5")
+                .status()
+                .warnings())
+        .isEmpty();
+  }
+
+  @Test
+  void shouldDistinguishTablesByCase() {
+    assertThat(rows("FROM erp.shop.bins l, erp.shop.\"Bins\" u")).isEqualTo("[[1,20]]");
+  }
+
+  @Test
+  void shouldUseTheTimeZoneOfTheServer() {
+    assertThat(rows("FROM erp.shop.clock WHERE seen = '2024-05-01 10:00:00'"))
+        .isEqualTo("[[\"02:00:00\",\"2024-05-01T10:00:00Z\"]]");
+  }
+
+  @Test
+  void shouldFollowChangedColumns() throws Exception {
+    mariaDb.run(
+        """
+        ALTER TABLE drifts MODIFY b decimal(5,2) FIRST, MODIFY a bigint unsigned, ADD c time;
+        UPDATE drifts SET a = 18446744073709551614, b = 2.45, c = '838:59:59'""");
+    assertThat(rows("FROM erp.shop.drifts"))
+        .isEqualTo("[[\"2.45\",\"18446744073709551614\",\"838:59:59\"]]");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.weir.engine.resolve.Pin;
 import dev.weir.engine.resolve.RelationName;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.expressions.Expression;
@@ -34,7 +35,7 @@ class OutsideQueryTest {
             Policy.getDefaultInstance(),
             Pin.NOW,
             TABLE,
-            List.of(),
+            Map.of(),
             "");
     return OutsideQuery.of(CRM, people, TABLE.columns().subList(0, 2), condition, limit);
   }

@@ -39,6 +39,7 @@ class OutsideTablesIT {
     postgres = new TestingPostgres(folder.resolve("postgres"));
     postgres.run(
         """
+        CREATE VIEW zone AS SELECT current_setting('timezone') AS name;
         CREATE TABLE airlines (code varchar(3) PRIMARY KEY, name text, fee numeric(8,2));
         INSERT INTO airlines VALUES ('AA', 'American', 1.50), ('ua', 'United', 2.25), ('WN', NULL, NULL);
         CREATE TABLE many AS SELECT i AS id, 'n' || i AS name, i % 7 AS part FROM generate_series(1, 100000) i;
@@ -54,7 +55,7 @@ class OutsideTablesIT {
         CREATE TABLE goes (id int, old text);
         CREATE TABLE closed (id int);
         CREATE VIEW slow AS SELECT pg_sleep(600)::text AS nothing, 1 AS id;
-        GRANT SELECT ON airlines, many, "Odd ""One"" Table", kinds, goes, slow TO reader;
+        GRANT SELECT ON airlines, many, "Odd ""One"" Table", kinds, goes, slow, zone TO reader;
         """);
     secret("crm-reader", TestingPostgres.PASSWORD);
     node = TestingNode.withStatements(folder);
@@ -65,7 +66,7 @@ class OutsideTablesIT {
             required(2, "late", Types.IntegerType.get()));
     node.warehouse().insert("flights", "VALUES ('AA', 5), ('AA', 7), ('WN', 1), ('XX', 9)");
     assertThat(json(create("crm", "crm-reader", postgres.port(), "")))
-        .matches("\\[\\[\"PostgreSQL 1.*\",6]]");
+        .matches("\\[\\[\"PostgreSQL 1.*\",7]]");
   }
 
   @AfterAll
@@ -135,6 +136,11 @@ class OutsideTablesIT {
                     + " AND t = '2024-05-01 10:00:00.5Z' AND day BETWEEN '2024-02-01' AND '2024-03-01'"
                     + " AND c = 'ab' AND n = 1.25 AND d > 1 AND ok AND big = 9007199254740993"))
         .isEqualTo("[[1]]");
+  }
+
+  @Test
+  void shouldUseTheTimeZoneOfTheServerWithoutTls() {
+    assertThat(rows("SELECT name FROM crm.public.zone")).isEqualTo("[[\"Pacific/Auckland\"]]");
   }
 
   @Test
@@ -218,11 +224,11 @@ class OutsideTablesIT {
   @Test
   void shouldSayWhatIsGone() throws Exception {
     postgres.run("ALTER TABLE goes RENAME old TO fresh");
-    assertFails(
-        () -> rows("SELECT old FROM crm.public.goes"), ErrorCode.COLUMN_NOT_FOUND, "is gone");
+    assertFails(() -> rows("SELECT old FROM crm.public.goes"), ErrorCode.COLUMN_NOT_FOUND, "old");
+    assertThat(rows("SELECT fresh FROM crm.public.goes")).isEqualTo("[]");
     postgres.run("DROP TABLE goes");
     assertFails(() -> rows("SELECT id FROM crm.public.goes"), ErrorCode.TABLE_NOT_FOUND, "is gone");
-    assertThat(json(create("crm", "crm-reader", postgres.port(), ""))).endsWith(",5]]");
+    assertThat(json(create("crm", "crm-reader", postgres.port(), ""))).endsWith(",6]]");
     assertFails(() -> rows("SELECT id FROM crm.public.goes"), ErrorCode.TABLE_NOT_FOUND, "goes");
     // What is wrong with the statement itself needs no database.
     assertFails(() -> rows("SELECT nam FROM crm.public.slow"), ErrorCode.COLUMN_NOT_FOUND, "nam");

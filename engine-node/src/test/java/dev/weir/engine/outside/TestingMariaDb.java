@@ -80,6 +80,7 @@ final class TestingMariaDb implements AutoCloseable {
                 folder,
                 "--init-file=" + users,
                 "--socket=socket",
+                "--default-time-zone=-08:00",
                 "--bind-address=127.0.0.1",
                 "--port=" + port)
             .start();

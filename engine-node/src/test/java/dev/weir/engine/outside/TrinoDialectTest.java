@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,6 +35,7 @@ class TrinoDialectTest {
         "char(4) | string | rtrim(CAST(\"c\" AS varchar))",
         "array(integer) | list<int> | json_format(CAST(\"c\" AS json))",
         "map(varchar, row(a integer)) | string | json_format(CAST(\"c\" AS json))",
+        "array(uuid) | string | json_format(CAST(transform(\"c\", v0 -> CAST(CAST(v0 AS varchar) AS json)) AS json))",
         "interval day to second | string | CAST(\"c\" AS varchar)"
       })
   void shouldReadTypes(String source, String type, String read) {
@@ -54,6 +56,20 @@ class TrinoDialectTest {
   /** The server here says that its answer is at another name of this machine. */
   @Test
   void shouldNotFollowAServerToAnotherHost() throws Exception {
+    assertRefused("\"nextUri\":\"http://localhost:%d/next\"", "another host: localhost");
+  }
+
+  @Test
+  void shouldNeitherRequestNorFetchSpooledSegments() throws Exception {
+    assertRefused(
+        """
+        "columns":[{"name":"n","type":"bigint","typeSignature":{"rawType":"bigint","arguments":[]}}],
+        "data":{"encoding":"json","segments":[{"type":"spooled","uri":"http://localhost:%1$d/segment",
+          "ackUri":"http://localhost:%1$d/ack","metadata":{"rowOffset":0,"rowsCount":1,"segmentSize":5}}]}""",
+        "403");
+  }
+
+  private void assertRefused(String fields, String reason) throws Exception {
     List<String> asked = new CopyOnWriteArrayList<>();
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -61,11 +77,13 @@ class TrinoDialectTest {
     server.createContext(
         "/",
         exchange -> {
-          asked.add(exchange.getRequestURI().getPath());
+          boolean spooling =
+              exchange.getRequestHeaders().containsKey("X-Trino-Query-Data-Encoding");
+          asked.add(exchange.getRequestURI().getPath() + (spooling ? " with spooling" : ""));
           byte[] answer =
               ("{\"id\":\"q\",\"infoUri\":\"http://127.0.0.1\",\"stats\":{\"state\":\"QUEUED\"},"
-                      + "\"nextUri\":\"http://localhost:%d/next\"}")
-                  .formatted(port)
+                      + fields.formatted(port)
+                      + "}")
                   .getBytes(StandardCharsets.UTF_8);
           exchange.getResponseHeaders().add("Content-Type", "application/json");
           exchange.sendResponseHeaders(200, answer.length);
@@ -79,8 +97,9 @@ class TrinoDialectTest {
             "{\"type\":\"Trino\",\"host\":\"127.0.0.1\",\"database\":\"d\",\"requireTls\":false}");
     try (Connection connection =
         dialect.open(settings, "127.0.0.1:" + port, new Properties(), null)) {
-      assertThatThrownBy(() -> connection.createStatement().executeQuery("SELECT 1"))
-          .hasMessageContaining("another host: localhost");
+      assertThatThrownBy(() -> connection.createStatement().executeQuery("SELECT 1").next())
+          .isInstanceOf(SQLException.class)
+          .hasStackTraceContaining(reason);
       assertThat(asked).containsExactly("/v1/statement");
     } finally {
       server.stop(0);

@@ -17,6 +17,8 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,7 +83,9 @@ public final class TestingMeta extends MetaServiceGrpc.MetaServiceImplBase
   public void listRelations(
       ListRelationsRequest request, StreamObserver<ListRelationsResponse> observer) {
     ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder().setVersion(1);
-    for (Namespace namespace : catalog.listNamespaces()) {
+    List<Namespace> namespaces = new ArrayList<>(catalog.listNamespaces());
+    catalog.listNamespaces().forEach(outer -> namespaces.addAll(catalog.listNamespaces(outer)));
+    for (Namespace namespace : namespaces) {
       for (TableIdentifier table : catalog.listTables(namespace)) {
         add(response, request.getPrincipal(), table);
       }

@@ -9,9 +9,9 @@ import dev.weir.engine.command.ConnectionCommand;
 import dev.weir.engine.outside.ConnectionSettings;
 import dev.weir.engine.outside.Connections;
 import dev.weir.engine.outside.OutsideCatalog;
-import dev.weir.engine.outside.OutsideCatalog.TableColumns;
 import dev.weir.engine.outside.OutsideCatalog.TableName;
 import dev.weir.engine.outside.OutsideDatabases;
+import dev.weir.engine.outside.TableColumns;
 import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
 import dev.weir.engine.sql.SqlText;
@@ -19,6 +19,7 @@ import dev.weir.engine.write.CatalogCalls;
 import dev.weir.engine.write.Catalogs;
 import dev.weir.engine.write.TableAccess;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.SupportsNamespaces;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.catalog.ViewCatalog;
+import org.apache.iceberg.view.UpdateViewProperties;
 import org.apache.iceberg.view.View;
 import org.apache.iceberg.view.ViewBuilder;
 
@@ -148,15 +150,20 @@ final class ConnectionStatements {
         });
   }
 
-  private static void put(ViewCatalog views, TableIdentifier name, TableColumns columns) {
+  /** Creates or replaces the view of an external table, unless it is up to date. */
+  static void put(ViewCatalog views, TableIdentifier name, TableColumns columns) {
     Schema schema = columns.schema();
-    String types = String.join("\n", columns.types());
     boolean there = views.viewExists(name);
     if (there) {
       View view = views.loadView(name);
-      if (isOutside(view)
+      List<String> obsolete = columns.obsoleteProperties(view.properties());
+      if (!obsolete.isEmpty()) {
+        UpdateViewProperties update = view.updateProperties();
+        obsolete.forEach(update::remove);
+        update.commit();
+      } else if (isOutside(view)
           && view.schema().sameSchema(schema)
-          && types.equals(view.properties().get(ResolvedOutsideTable.TYPES))) {
+          && columns.hasProperties(view.properties())) {
         return;
       }
     }
@@ -172,7 +179,7 @@ final class ConnectionStatements {
             .withSchema(schema)
             .withDefaultNamespace(name.namespace())
             .withProperty(ResolvedOutsideTable.CONNECTION, name.namespace().level(0))
-            .withProperty(ResolvedOutsideTable.TYPES, types)
+            .withProperties(columns.properties())
             .withQuery(
                 ViewStatements.DIALECT, "SELECT * FROM " + path + " -- in a database outside");
     var unused = there ? builder.replace() : builder.create();

@@ -16,6 +16,7 @@ import dev.weir.engine.outside.Connections;
 import dev.weir.engine.outside.OutsideDatabases;
 import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.query.SessionOpener;
+import dev.weir.engine.resolve.Resolution;
 import dev.weir.engine.write.Catalogs;
 import dev.weir.engine.write.DataStatements;
 import dev.weir.engine.write.MetaCalls;
@@ -43,6 +44,7 @@ public final class Statements implements CommandRunner {
   private final ShowStatements show;
   private final AccessStatements accessStatements;
   private final ConnectionStatements connectionStatements;
+  private final ColumnRefresher columnRefresher;
   private final StatementParameters parameters;
 
   /**
@@ -75,6 +77,7 @@ public final class Statements implements CommandRunner {
             new TenantLists(meta, access, clusters, usage));
     this.accessStatements = new AccessStatements(meta, access);
     this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
+    this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
     this.parameters = new StatementParameters(catalogs, access, sessions);
   }
 
@@ -86,6 +89,11 @@ public final class Statements implements CommandRunner {
   @Override
   public List<String> parameterTypes(Command command, QueryContext context) {
     return parameters.types(command, context);
+  }
+
+  @Override
+  public boolean refreshColumns(Resolution resolution, QueryContext context) {
+    return columnRefresher.refresh(resolution, context);
   }
 
   @Override
