@@ -19,6 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,12 @@ public final class Timetable {
           new Field("day of month", "1 to 31"),
           new Field("month", "1 to 12 or JAN to DEC"),
           new Field("day of week", "0 to 7 or SUN to SAT"));
+
+  private static final int DAY_OF_WEEK = 4;
+  private static final List<String> DAYS = List.of("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT");
+  private static final String DAY = "([0-7]|" + String.join("|", DAYS) + ")";
+  private static final Pattern DAY_RANGE =
+      Pattern.compile("(?<![^,])" + DAY + "-" + DAY + "(?:/([1-7]))?(?![^,])");
 
   private static final CronParser PARSER =
       new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
@@ -113,6 +122,7 @@ public final class Timetable {
     for (int i = 0; i < fields.length; i++) {
       requireField(i, fields[i]);
     }
+    fields[DAY_OF_WEEK] = expandDayRanges(fields[DAY_OF_WEEK]);
     Timetable table =
         new Timetable(
             zone.getRules(),
@@ -129,8 +139,9 @@ public final class Timetable {
   /** Alone among fields that are right, so that the failure is this field's. */
   private static void requireField(int place, String text) {
     Field field = FIELDS.get(place);
+    String expanded = place == DAY_OF_WEEK ? expandDayRanges(text) : text;
     try {
-      PARSER.parse("* ".repeat(place) + text + " *".repeat(FIELDS.size() - 1 - place));
+      PARSER.parse("* ".repeat(place) + expanded + " *".repeat(FIELDS.size() - 1 - place));
     } catch (IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
@@ -138,6 +149,31 @@ public final class Timetable {
           "it can be " + field.values() + ", a list (1,3), a range (1-5), * or a step (*/2)",
           e);
     }
+  }
+
+  /**
+   * Replaces each range of days with a list. The parser reads SUN as 7, so it would refuse SUN-THU.
+   * A range may also continue past the end of the week, as FRI-MON does.
+   */
+  private static String expandDayRanges(String field) {
+    return DAY_RANGE
+        .matcher(field.toUpperCase(Locale.ROOT))
+        .replaceAll(
+            range -> {
+              int first = day(range.group(1));
+              int last = day(range.group(2));
+              int end = last < first ? last + DAYS.size() : last;
+              int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
+              return IntStream.iterate(first, day -> day <= end, day -> day + step)
+                  .map(day -> day % DAYS.size())
+                  .distinct()
+                  .mapToObj(Integer::toString)
+                  .collect(Collectors.joining(","));
+            });
+  }
+
+  private static int day(String text) {
+    return DAYS.contains(text) ? DAYS.indexOf(text) : Integer.parseInt(text);
   }
 
   private static Duration period(String text) {

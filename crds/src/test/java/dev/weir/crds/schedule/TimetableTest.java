@@ -41,6 +41,27 @@ class TimetableTest {
             "2026-01-09T00:00+01:00", "2026-01-13T00:00+01:00", "2026-01-16T00:00+01:00");
   }
 
+  /** 4 January 2026 is a Sunday. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "SUN-WED     | 04 05 06 07 11",
+        "sun-tue,fri | 04 05 06 09 11",
+        "7-1         | 04 05 11 12 18",
+        "FRI-SUN     | 04 09 10 11 16",
+        "5-7         | 04 09 10 11 16",
+        "SAT-MON     | 04 05 10 11 12",
+        "SUN-SAT/3   | 04 07 10 11 14",
+        "SUN-SUN     | 04 11 18 25 01",
+        "0-7         | 04 05 06 07 08",
+      })
+  void shouldReadRangesOfDaysThatIncludeSunday(String days, String expected) {
+    assertThat(times("0 6 * * " + days, "2026-01-04T00:00+01:00", 5))
+        .map(time -> time.substring(8, 10))
+        .containsExactly(expected.split(" ", -1));
+  }
+
   @Test
   void shouldCountAPeriodFrom1970() {
     assertThat(times("@every 5m", "2026-01-01T10:03+01:00", 2))
