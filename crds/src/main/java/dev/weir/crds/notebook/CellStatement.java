@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,20 +52,29 @@ public record CellStatement(
     Map<String, String> definitions = new LinkedHashMap<>();
     Map<String, String> reads = new LinkedHashMap<>();
     addRead(spec, cell, isTable, definitions, reads);
-    String own = statement(cell);
+    // The cells share a WITH with the statement's own names, so a cell of such a name gets another.
+    Map<String, String> renamed = new HashMap<>();
+    StatementText.defined(statement(cell)).stream()
+        .filter(definitions::containsKey)
+        .forEach(name -> renamed.put(name, name + " (cell)"));
+    String own = StatementText.redirect(statement(cell), renamed);
+    // Under WITH RECURSIVE, a UNION at the top of a cell would be taken for a recursion.
+    String form =
+        StatementText.isRecursive(own) ? "\"%s\" AS (SELECT * FROM (%s))" : "\"%s\" AS (%s)";
     String text =
         definitions.isEmpty()
             ? own
             : StatementText.withTables(
                 own,
                 definitions.entrySet().stream()
-                    .map(table -> "\"" + table.getKey() + "\" AS (" + table.getValue() + ")")
+                    .map(
+                        table ->
+                            form.formatted(
+                                renamed.getOrDefault(table.getKey(), table.getKey()),
+                                StatementText.redirect(table.getValue(), renamed)))
                     .collect(Collectors.joining(", ")));
     List<Parameter> used = new ArrayList<>();
-    String sql =
-        StatementText.TOKENS
-            .matcher(text)
-            .replaceAll(token -> place(token.group(), token.group(1), spec.parameters(), used));
+    String sql = StatementText.replaceTokens(text, token -> place(token, spec.parameters(), used));
     List<@Nullable Object> parameters = new ArrayList<>();
     Map<String, @Nullable String> values = new LinkedHashMap<>();
     for (Parameter parameter : used) {
@@ -171,19 +179,17 @@ public record CellStatement(
   }
 
   /** A token, or {@code $1} for a parameter, as long as its name so that columns stay right. */
-  private static String place(
-      String token, @Nullable String name, List<Parameter> parameters, List<Parameter> used) {
+  private static String place(String token, List<Parameter> parameters, List<Parameter> used) {
     Optional<Parameter> parameter =
-        parameters.stream().filter(each -> each.name().equals(name)).findFirst();
+        parameters.stream().filter(each -> token.equals("$" + each.name())).findFirst();
     if (parameter.isEmpty()) {
-      return Matcher.quoteReplacement(token);
+      return token;
     }
     if (!used.contains(parameter.get())) {
       used.add(parameter.get());
     }
     String place = "$" + (used.indexOf(parameter.get()) + 1);
-    return Matcher.quoteReplacement(
-        place + " ".repeat(Math.max(0, token.length() - place.length())));
+    return place + " ".repeat(Math.max(0, token.length() - place.length()));
   }
 
   /**

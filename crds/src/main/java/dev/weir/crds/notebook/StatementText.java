@@ -1,24 +1,33 @@
 package dev.weir.crds.notebook;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What a notebook has to know of the text of a statement, whatever else is in it. Group 1 of {@link
- * #TOKENS} is the name of a parameter. Pure.
- */
+/** Finds the parameters, table references and WITH names in the text of a statement. Pure. */
 final class StatementText {
-  /** Texts and names in quotes, comments, parameters, words, and the signs between tables. */
-  static final Pattern TOKENS =
+  /** Strings, quoted names, comments or their start, parameters, words, and punctuation. */
+  private static final Pattern TOKENS =
       Pattern.compile(
-          "'[^']*+'|\"[^\"]*+\"|--[^\\n]*+|/\\*(?s:.*?)\\*/|\\$([a-z][a-z0-9_]*+)"
+          "'[^']*+'|[eE]'(?:[^'\\\\]++|\\\\(?s:.)|'')*+'|\"[^\"]*+\"|--[^\\n]*+|/\\*"
+              + "|(\\$(?:[\\p{L}_][\\p{L}\\p{N}_]*+)?\\$)(?s:.*?)\\1|\\$[a-z][a-z0-9_]*+"
               + "|[\\p{L}_][\\p{L}\\p{N}_$]*+|[(),.;]|\\s++");
+
+  private static final Pattern COMMENT_MARKS = Pattern.compile("/\\*|\\*/");
+
+  /** Words that can follow a table without being its alias, besides {@link #BEHIND_TABLES}. */
+  private static final Pattern NO_ALIAS =
+      Pattern.compile(
+          "(?i)[(),.;]|JOIN|ON|USING|LEFT|RIGHT|FULL|INNER|CROSS|NATURAL|ASOF|POSITIONAL|SEMI|ANTI"
+              + "|PIVOT|UNPIVOT|TABLESAMPLE|FETCH");
 
   private static final Set<String> BEFORE_TABLES = Set.of("FROM", "JOIN");
   private static final Set<String> BEHIND_TABLES =
@@ -39,102 +48,186 @@ final class StatementText {
           "VALUES",
           "RETURNING");
 
-  private final Set<String> tables = new LinkedHashSet<>();
+  private record Token(String text, int start, int end) {}
+
+  /** A plain name in the place of a table that no enclosing WITH defines. */
+  private record Reference(String name, Token token, boolean aliased) {}
+
+  /** The position in a WITH clause. */
+  private enum With {
+    NONE,
+    BEFORE_NAME,
+    BEFORE_AS,
+    BEFORE_BODY,
+    AFTER_BODY
+  }
+
+  /** The statement itself, or one pair of parentheses. */
+  private static final class Scope {
+    final Set<String> names = new HashSet<>();
+    With with = With.NONE;
+    boolean recursive;
+    String pending = "";
+
+    /** Whether a comma is followed by a table. */
+    boolean among;
+  }
+
+  private final List<Reference> references = new ArrayList<>();
   private final Set<String> defined = new HashSet<>();
-
-  /** Of each open parenthesis, whether commas part tables outside it. */
-  private final Deque<Boolean> outside = new ArrayDeque<>();
-
-  /** Whether a comma is followed by a table. */
-  private boolean among;
+  private final Deque<Scope> outer = new ArrayDeque<>();
+  private Scope scope = new Scope();
+  private boolean recursive;
 
   /** Whether a table comes next. */
   private boolean next;
 
-  /** A name in the place of a table, as long as no dot or parenthesis makes it something else. */
-  private String candidate = "";
-
-  private String word = "";
-  private String beforeAs = "";
-
-  private StatementText() {}
-
-  /**
-   * The plain names that stand where a statement reads a table, in lower case, without those that
-   * it defines itself.
-   */
-  static Set<String> tables(String sql) {
-    StatementText text = new StatementText();
-    Matcher tokens = TOKENS.matcher(sql);
-    while (tokens.find()) {
-      if (!isGap(tokens.group())) {
-        text.take(tokens.group());
-      }
-    }
-    text.take(";");
-    text.tables.removeAll(text.defined);
-    return text.tables;
-  }
-
-  private void take(String token) {
-    char first = token.charAt(0);
-    if (!candidate.isEmpty() && first != '.' && first != '(') {
-      tables.add(candidate);
-    }
-    candidate = "";
-    switch (first) {
-      case '(' -> {
-        if (!beforeAs.isEmpty()) {
-          defined.add(beforeAs);
-        }
-        outside.push(among);
-        among = next;
-      }
-      case ')' -> {
-        among = !outside.isEmpty() && outside.pop();
-        next = false;
-      }
-      case ',' -> next = among;
-      case '"' -> name(token.substring(1, token.length() - 1).toLowerCase(Locale.ROOT));
-      case '.', ';', '\'', '$' -> next = false;
-      default -> word(token);
-    }
-    if (first == '(') {
-      beforeAs = "";
+  private StatementText(String sql) {
+    List<Token> tokens = tokens(sql).stream().filter(token -> !isGap(token.text())).toList();
+    for (int i = 0; i < tokens.size(); i++) {
+      followWith(tokens.get(i).text());
+      take(tokens.get(i), i + 1 < tokens.size() ? tokens.get(i + 1).text() : ";");
     }
   }
 
-  private void word(String token) {
+  /** The plain names that a statement reads as tables, in lower case, unless WITH defines them. */
+  static List<String> tables(String sql) {
+    return new StatementText(sql).references.stream().map(Reference::name).distinct().toList();
+  }
+
+  /** The names that any WITH of a statement defines, in lower case. */
+  static Set<String> defined(String sql) {
+    return new StatementText(sql).defined;
+  }
+
+  /** Whether a statement has a WITH RECURSIVE. */
+  static boolean isRecursive(String sql) {
+    return new StatementText(sql).recursive;
+  }
+
+  /** Makes the references to the keys of {@code names} read their values, under the old alias. */
+  static String redirect(String sql, Map<String, String> names) {
+    StringBuilder text = new StringBuilder(sql);
+    for (Reference reference : new StatementText(sql).references.reversed()) {
+      String name = names.get(reference.name());
+      Token token = reference.token();
+      if (name != null) {
+        String alias = reference.aliased() ? "" : " AS " + token.text();
+        text.replace(token.start(), token.end(), "\"" + name + "\"" + alias);
+      }
+    }
+    return text.toString();
+  }
+
+  private void followWith(String token) {
     String upper = token.toUpperCase(Locale.ROOT);
-    if (upper.equals("AS")) {
-      beforeAs = word;
-    } else if (BEFORE_TABLES.contains(upper)) {
-      among = true;
-      next = true;
-    } else if (BEHIND_TABLES.contains(upper)) {
-      among = false;
-      next = false;
-    } else if (!upper.equals("NOT") && !upper.equals("MATERIALIZED")) {
-      name(token.toLowerCase(Locale.ROOT));
+    scope.with =
+        switch (scope.with) {
+          case NONE -> upper.equals("WITH") ? With.BEFORE_NAME : With.NONE;
+          case BEFORE_NAME -> {
+            scope.recursive |= upper.equals("RECURSIVE");
+            recursive |= scope.recursive;
+            scope.pending = name(token);
+            yield upper.equals("RECURSIVE") ? With.BEFORE_NAME : With.BEFORE_AS;
+          }
+          case BEFORE_AS ->
+              switch (upper) {
+                case "AS" -> With.BEFORE_BODY;
+                case "(", "USING", "KEY" -> With.BEFORE_AS;
+                default -> With.NONE;
+              };
+          case BEFORE_BODY ->
+              switch (upper) {
+                case "(" -> With.AFTER_BODY;
+                case "NOT", "MATERIALIZED" -> With.BEFORE_BODY;
+                default -> With.NONE;
+              };
+          case AFTER_BODY -> {
+            scope.names.add(scope.pending);
+            yield upper.equals(",") ? With.BEFORE_NAME : With.NONE;
+          }
+        };
+    if (scope.with == With.AFTER_BODY) {
+      defined.add(scope.pending);
+      if (scope.recursive) {
+        scope.names.add(scope.pending); // only then is it visible in its own body
+      }
     }
   }
 
-  private void name(String name) {
-    if (next) {
-      candidate = name;
-    }
+  private void take(Token token, String following) {
+    String upper = token.text().toUpperCase(Locale.ROOT);
+    boolean table = next;
     next = false;
-    word = name;
-    beforeAs = "";
+    if (upper.equals("(")) {
+      outer.push(scope);
+      scope = new Scope();
+      scope.among = table;
+      next = table;
+    } else if (upper.equals(")")) {
+      scope = outer.isEmpty() ? scope : outer.pop();
+    } else if (upper.equals(",")) {
+      next = scope.among;
+    } else if (BEFORE_TABLES.contains(upper)) {
+      scope.among = true;
+      next = true;
+    } else if (BEHIND_TABLES.contains(upper) || scope.with == With.BEFORE_NAME) {
+      scope.among = false;
+    } else if (table && !following.equals(".") && !following.equals("(")) {
+      String name = name(token.text());
+      if (!scope.names.contains(name)
+          && outer.stream().noneMatch(each -> each.names.contains(name))) {
+        boolean aliased =
+            !NO_ALIAS.matcher(following).matches()
+                && !BEHIND_TABLES.contains(following.toUpperCase(Locale.ROOT));
+        references.add(new Reference(name, token, aliased));
+      }
+    }
+  }
+
+  private static String name(String token) {
+    return (token.startsWith("\"") ? token.substring(1, token.length() - 1) : token)
+        .toLowerCase(Locale.ROOT);
+  }
+
+  private static List<Token> tokens(String sql) {
+    List<Token> tokens = new ArrayList<>();
+    Matcher matcher = TOKENS.matcher(sql);
+    int end = 0;
+    while (matcher.find(end)) {
+      end = matcher.group().equals("/*") ? commentEnd(sql, matcher.start()) : matcher.end();
+      tokens.add(new Token(sql.substring(matcher.start(), end), matcher.start(), end));
+    }
+    return tokens;
+  }
+
+  /** Comments nest. Only the start of an unclosed one is a token, and the engine refuses it. */
+  private static int commentEnd(String sql, int start) {
+    Matcher marks = COMMENT_MARKS.matcher(sql).region(start, sql.length());
+    int depth = 0;
+    while (marks.find()) {
+      depth += marks.group().equals("/*") ? 1 : -1;
+      if (depth == 0) {
+        return marks.end();
+      }
+    }
+    return start + 2;
+  }
+
+  /** The statement with each token replaced. */
+  static String replaceTokens(String sql, UnaryOperator<String> replacement) {
+    StringBuilder text = new StringBuilder();
+    int end = 0;
+    for (Token token : tokens(sql)) {
+      text.append(sql, end, token.start()).append(replacement.apply(token.text()));
+      end = token.end();
+    }
+    return text.append(sql, end, sql.length()).toString();
   }
 
   /** The statement in one line, without comments and the semicolon at its end. */
   static String inOneLine(String sql) {
-    String line =
-        TOKENS
-            .matcher(sql)
-            .replaceAll(
-                token -> isGap(token.group()) ? " " : Matcher.quoteReplacement(token.group()));
+    String line = replaceTokens(sql, token -> isGap(token) ? " " : token);
     int end = line.length();
     while (end > 0 && (line.charAt(end - 1) == ' ' || line.charAt(end - 1) == ';')) {
       end--;
@@ -148,19 +241,18 @@ final class StatementText {
    * @param definitions {@code name AS (statement)}, parted by commas
    */
   static String withTables(String sql, String definitions) {
-    Matcher tokens = TOKENS.matcher(sql);
     int begin = 0;
     boolean with = false;
-    while (tokens.find()) {
-      String token = tokens.group();
+    for (Token each : tokens(sql)) {
+      String token = each.text();
       if (isGap(token)) {
         continue;
       }
       if (token.equalsIgnoreCase(with ? "RECURSIVE" : "WITH")) {
-        begin = tokens.end();
+        begin = each.end();
         with = true;
       } else {
-        begin = with ? begin : tokens.start();
+        begin = with ? begin : each.start();
         break;
       }
     }
@@ -169,6 +261,8 @@ final class StatementText {
   }
 
   private static boolean isGap(String token) {
-    return token.isBlank() || token.startsWith("--") || token.startsWith("/*");
+    return token.isBlank()
+        || token.startsWith("--")
+        || (token.startsWith("/*") && token.length() > 2);
   }
 }

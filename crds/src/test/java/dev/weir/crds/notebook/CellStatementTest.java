@@ -118,6 +118,42 @@ class CellStatementTest {
   }
 
   @Test
+  void shouldRenameACellThatHasTheNameOfAWith() {
+    assertThat(
+            last(
+                    "SELECT 7 n",
+                    "SELECT cell_1.n FROM cell_1",
+                    "WITH cell_1(n) AS (SELECT 1) FROM cell_2, cell_1")
+                .sql())
+        .isEqualTo(
+            "WITH \"cell_1 (cell)\" AS (SELECT 7 n), \"cell_2\" AS (SELECT cell_1.n FROM \"cell_1 (cell)\" AS cell_1),"
+                + " cell_1(n) AS (SELECT 1) FROM cell_2, cell_1");
+  }
+
+  @Test
+  void shouldReadACellWhereAWithOfItsNameIsOutOfScope() {
+    assertThat(last("SELECT 7", "WITH cell_1 AS (FROM cell_1 c) FROM cell_1").sql())
+        .isEqualTo(
+            "WITH \"cell_1 (cell)\" AS (SELECT 7), cell_1 AS (FROM \"cell_1 (cell)\" c) FROM cell_1");
+    assertThat(last("SELECT 7", "FROM (WITH cell_1 AS (SELECT 1) FROM cell_1), cell_1").sql())
+        .endsWith("FROM (WITH cell_1 AS (SELECT 1) FROM cell_1), \"cell_1 (cell)\" AS cell_1");
+    assertThat(
+            last("SELECT 7", "WITH RECURSIVE cell_1(i) AS (SELECT 1 UNION FROM cell_1) FROM cell_1")
+                .reads())
+        .isEmpty();
+  }
+
+  @Test
+  void shouldKeepAllKindsOfStrings() {
+    String strings = "$$a  -- $city$$, $t$ /* $t$, E'\\'  $city'";
+
+    CellStatement read = last("SELECT/* a /* b */ c */" + strings, "FROM cell_1");
+
+    assertThat(read.sql()).isEqualTo("WITH \"cell_1\" AS (SELECT " + strings + ") FROM cell_1");
+    assertThat(read.parameters()).isEmpty();
+  }
+
+  @Test
   void shouldTakeLongTexts() {
     String letters = "'" + "x''".repeat(30_000) + "'";
 
