@@ -17,8 +17,29 @@ const keywords = new Set(KEYWORDS);
 /** Words that are keywords only before a literal; elsewhere they are as likely a column. */
 const LITERAL_WORDS = new Set(['DATE', 'TIMESTAMP', 'INTERVAL']);
 
-const PIECES =
-  /(--[^\n]*|\/\*[\s\S]*?\*\/)|('(?:[^']|'')*')|("(?:[^"]|"")*")|([A-Za-z_][\w$]*)|(\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)/g;
+/** Follows the engine's SqlLexer. A string, name or comment that is not closed extends to the end. */
+const PIECES = new RegExp(
+  [
+    String.raw`(--[^\n]*|/\*)`,
+    String.raw`('[^']*(?:''[^']*)*'?|[eE]'[^'\\]*(?:(?:\\[^]|'')[^'\\]*)*'?|(?<tag>\$(?!\d)\p{IDC}*\$)[^]*?(?:\k<tag>|$))`,
+    String.raw`("[^"]*(?:""[^"]*)*"?|\$\p{IDC}*)`,
+    String.raw`(?<word>[\p{IDS}_][\p{IDC}$]*)`,
+    String.raw`(?<number>\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)`,
+  ].join('|'),
+  'gu',
+);
+
+/** The end of the block comment that begins at `start`; comments nest. -1 if it is not closed. */
+function commentEnd(sql: string, start: number): number {
+  const marks = /\/\*|\*\//g;
+  marks.lastIndex = start;
+  let depth = 0;
+  for (let mark = marks.exec(sql); mark; mark = marks.exec(sql)) {
+    depth += mark[0] === '/*' ? 1 : -1;
+    if (depth === 0) return marks.lastIndex;
+  }
+  return -1;
+}
 
 function isKeyword(word: string, next: string): boolean {
   const upper = word.toUpperCase();
@@ -38,15 +59,19 @@ export const FUNCTIONS =
 export function sqlPieces(sql: string): SqlPiece[] {
   const pieces: SqlPiece[] = [];
   let at = 0;
-  for (const match of sql.matchAll(PIECES)) {
+  PIECES.lastIndex = 0;
+  for (let match = PIECES.exec(sql); match; match = PIECES.exec(sql)) {
     if (match.index > at) pieces.push({ text: sql.slice(at, match.index), kind: '' });
-    const text = match[0];
-    at = match.index + text.length;
-    if (match[1]) pieces.push({ text, kind: 'co' });
+    const end = match[0] === '/*' ? commentEnd(sql, match.index) : PIECES.lastIndex;
+    at = end < 0 ? sql.length : end;
+    PIECES.lastIndex = at;
+    const text = sql.slice(match.index, at);
+    // An unclosed comment counts as a string, so that it is sent and refused rather than skipped.
+    if (match[1]) pieces.push({ text, kind: end < 0 ? 's' : 'co' });
     else if (match[2]) pieces.push({ text, kind: 's' });
-    else if (match[5]) pieces.push({ text, kind: 'n' });
-    else if (match[4] && isKeyword(text, sql.slice(at, at + 3))) pieces.push({ text, kind: 'k' });
-    else if (match[4] && sql[at] === '(') pieces.push({ text, kind: 'f' });
+    else if (match.groups?.number) pieces.push({ text, kind: 'n' });
+    else if (match.groups?.word && isKeyword(text, sql.slice(at, at + 3))) pieces.push({ text, kind: 'k' });
+    else if (match.groups?.word && sql[at] === '(') pieces.push({ text, kind: 'f' });
     else pieces.push({ text, kind: '' });
   }
   if (at < sql.length) pieces.push({ text: sql.slice(at), kind: '' });

@@ -5,6 +5,7 @@ import { recentStatements } from './HistoryList.tsx';
 import { progressWords } from './progress.ts';
 import { guess } from './QuickChart.tsx';
 import { visibleNodes } from './SchemaTree.tsx';
+import singleStatements from './singleStatements.json';
 import { statementsOf, stillHas } from './statements.ts';
 import {
   addTab,
@@ -126,6 +127,15 @@ describe('statements', () => {
     ]);
     expect(statementsOf(' -- nothing\n;')).toEqual([]);
     expect(statementsOf('SELECT 1')).toEqual(['SELECT 1']);
+  });
+
+  // SqlScriptTest checks the CLI against the same file.
+  it.each(singleStatements)('should not split %s', (statement) => {
+    expect(statementsOf(`${statement};${statement}`)).toEqual([statement, statement]);
+  });
+
+  it.each(["SELECT 'a; b", 'SELECT $$a; b', '/* a; b'])('should send the unclosed %s whole', (rest) => {
+    expect(statementsOf(`SELECT 1; ${rest}`)).toEqual(['SELECT 1', rest]);
   });
 
   it('should know what was edited since it ran', () => {

@@ -126,6 +126,7 @@ const DIALECT = SQLDialect.define({
   types:
     'bigint blob boolean char decimal double float integer interval json real smallint struct text time timestamp timestamptz tinyint uuid varchar',
   doubleQuotedStrings: false,
+  doubleDollarQuotedStrings: true,
   operatorChars: '+-*/<>=~!@#%^&|?:',
   specialVar: '$?',
 });

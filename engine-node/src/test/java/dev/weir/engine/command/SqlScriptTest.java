@@ -3,12 +3,15 @@ package dev.weir.engine.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.command.SqlScript.Statement;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SqlScriptTest {
 
@@ -30,19 +33,18 @@ class SqlScriptTest {
             new Statement("SELECT 2", script.indexOf("SELECT 2")));
   }
 
+  /** The console's tests read the same file, so that it splits scripts as the CLI does. */
+  static String[] singleStatements() throws IOException {
+    Path file = Path.of("../web/ui/src/features/console/singleStatements.json");
+    return new ObjectMapper().readValue(file.toFile(), String[].class);
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "SELECT 'a;b', 'it''s;'",
-        "SELECT E'a\\';b', E'it''s \\'; so'",
-        "SELECT \"a;\"\"b;\" FROM t",
-        "SELECT $$a;b$$, $tag$ $$;$$ ; $tag$",
-        "SELECT $1, 1e-5, x'3b;'"
-      })
+  @MethodSource("singleStatements")
   void shouldKeepSemicolonsThatAreText(String statement) {
-    assertThat(SqlScript.split(statement + ";SELECT 1"))
+    assertThat(SqlScript.split(statement + ";" + statement))
         .extracting(Statement::sql)
-        .containsExactly(statement, "SELECT 1");
+        .containsExactly(statement, statement);
   }
 
   @Test
