@@ -41,9 +41,13 @@ describe('a notebook written in the browser', () => {
     await cell(page, 'query').getByRole('cell', { name: 'ORD' }).waitFor();
     await page.getByLabel('Name of query').fill('by airport');
     await page.keyboard.press('Enter');
-    await cell(page, 'by-airport').waitFor();
+    await cell(page, 'by-airport').getByRole('cell', { name: 'ORD' }).waitFor();
+    assert.equal(await page.locator('input:focus').inputValue(), 'by-airport');
+    assert.equal(await cell(page, 'by-airport').locator('.cm-line').count(), 1);
 
     await button(last(page), 'SQL').click();
+    await cell(page, 'query').locator('.cm-content').waitFor();
+    assert.equal(await cell(page, 'query').locator('.cell-result').count(), 0);
     await cell(page, 'query').locator('.cm-content').fill('SELECT sum(flights) AS n FROM by_airport');
     await page.keyboard.press('Control+Enter');
     await cell(page, 'query').getByRole('cell', { name: '3,000,000' }).waitFor();
@@ -172,7 +176,7 @@ describe('a notebook written in the browser', () => {
   test('is talked about by its cells', async () => {
     const page = await open(`/n/${slug}`);
     await button(page, 'Comment on query').click();
-    await page.getByPlaceholder(/^Comment on query/).pressSequentially('Is that all, @adm');
+    await page.keyboard.type('Is that all, @adm');
     await button(page.getByRole('list', { name: 'People' }), 'admin').waitFor();
     await page.keyboard.press('Tab');
     await page.keyboard.type('?');

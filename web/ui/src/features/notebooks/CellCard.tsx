@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { createContext, lazy, memo, type ReactNode, Suspense, useContext, useMemo } from 'react';
+import { createContext, lazy, memo, type ReactNode, Suspense, useContext, useMemo, useState } from 'react';
 import { WeirError } from '../../api/client.ts';
 import { isFinal, loadCatalog } from '../../api/index.ts';
 import type { Catalog, CellProgress, NotebookCell, NotebookSpec } from '../../api/types.ts';
@@ -122,7 +122,7 @@ export const CellCard = memo(function CellCard(props: CellProps) {
       {cell.type === 'Text' && <TextCell {...props} />}
       {cell.type === 'Query' && <QueryCell {...props} />}
       {cell.type === 'Chart' && <ChartCell {...props} />}
-      {props.commenting && <CellComments slug={props.slug} cell={name} threads={props.threads} />}
+      {props.commenting && <CellComments slug={props.slug} cell={name} threads={props.threads} focused />}
     </article>
   );
 });
@@ -179,20 +179,29 @@ function CellTools({ cell, act }: CellProps) {
 
 /** Its name, to be written on: other cells read it by that. */
 function CellName({ cell, editable, act }: CellProps) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const commit = () => {
+    if (typed !== null) act.rename(cell.name, typed);
+    setTyped(null);
+  };
   if (!editable) return <h2 className="mono">{cell.name}</h2>;
   return (
     <>
       <h2 className="sr">{cell.name}</h2>
       <input
-        key={cell.name}
         className="title-input mono"
         aria-label={`Name of ${cell.name}`}
         title={`Other cells read it as ${cell.name.replaceAll('-', '_')}`}
-        defaultValue={cell.name}
+        value={typed ?? cell.name}
+        onChange={(event) => setTyped(event.target.value)}
         maxLength={63}
         size={Math.max(8, cell.name.length)}
-        onBlur={(event) => act.rename(cell.name, event.target.value)}
-        onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
+        onBlur={commit}
+        onKeyDown={(event) => {
+          // The focus stays here: elsewhere, the next letters would be shortcuts.
+          if (event.key === 'Enter') commit();
+          else if (event.key === 'Escape') setTyped(null);
+        }}
       />
     </>
   );

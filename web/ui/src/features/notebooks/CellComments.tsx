@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { Fragment, useRef, useState } from 'react';
+import { Fragment, useEffect, useRef, useState } from 'react';
 import {
   addNotebookComment,
   deleteNotebookComment,
@@ -19,10 +19,12 @@ interface CellCommentsProps {
   slug: string;
   cell: string;
   threads: Thread[];
+  /** Whether the comment field takes the focus when it appears. */
+  focused?: boolean;
 }
 
 /** What people say about a cell, and a place to say more. */
-export function CellComments({ slug, cell, threads }: CellCommentsProps) {
+export function CellComments({ slug, cell, threads, focused = false }: CellCommentsProps) {
   const [settled, setSettled] = useState(false);
   const open = openOnes(threads);
   const others = threads.length - open.length;
@@ -36,7 +38,7 @@ export function CellComments({ slug, cell, threads }: CellCommentsProps) {
           {settled ? 'Hide' : 'Show'} {others} resolved
         </button>
       )}
-      <CommentBox slug={slug} to={{ cell }} label={`Comment on ${cell}`} button="Comment" />
+      <CommentBox slug={slug} to={{ cell }} label={`Comment on ${cell}`} button="Comment" focused={focused} />
     </section>
   );
 }
@@ -120,14 +122,18 @@ interface CommentBoxProps {
   to: { cell: string } | { thread: string };
   label: string;
   button: string;
+  focused?: boolean;
 }
 
 /** A text to be sent. Behind an `@` it proposes who may see the notebook. */
-function CommentBox({ slug, to, label, button }: CommentBoxProps) {
+function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
   const client = useQueryClient();
   const box = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
   const [asked, setAsked] = useState<string | null>(null);
+  useEffect(() => {
+    if (focused) box.current?.focus();
+  }, [focused]);
   const people = useQuery({
     queryKey: ['notebook-people', slug, asked],
     queryFn: () => findNotebookPeople(slug, asked ?? ''),
@@ -138,6 +144,8 @@ function CommentBox({ slug, to, label, button }: CommentBoxProps) {
     mutationFn: () => addNotebookComment(slug, { ...to, text }),
     onSuccess: () => {
       setText('');
+      // The submit button disappears, and letters would become shortcuts.
+      box.current?.focus();
       return client.invalidateQueries({ queryKey: commentsKey(slug) });
     },
   });

@@ -6,7 +6,12 @@ import { ChartDialog } from './ChartDialog.tsx';
 import { showResults } from './results.ts';
 
 const resultWith = (name: string, type: string, value: unknown) =>
-  ({ name, sql: '', rows: [[value]], status: { columns: [{ name: 'n', type }] } }) as unknown as CellRun;
+  ({
+    name,
+    sql: '',
+    rows: [[value]],
+    status: { id: name, columns: [{ name: 'n', type }] },
+  }) as unknown as CellRun;
 
 it('keeps the suggested chart when the title is typed before the suggestion is shown', () => {
   const client = new QueryClient();

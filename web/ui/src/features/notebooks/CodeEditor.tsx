@@ -99,7 +99,7 @@ export function CodeEditor(props: CodeEditorProps) {
         return reason === null;
       }),
       EditorView.theme({ '&': { height: 'auto' } }),
-      EditorView.contentAttributes.of({ 'aria-label': now.label, tabindex: '0' }),
+      EditorView.contentAttributes.of(() => ({ 'aria-label': current.current.label, tabindex: '0' })),
     ];
     const made =
       kind === 'Query'

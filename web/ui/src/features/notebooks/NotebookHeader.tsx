@@ -150,8 +150,10 @@ function TitleInput({ title, onChange }: { title: string; onChange: (title: stri
   );
 }
 
-function SaveState({ view: { online, saving, savedAt, error } }: { view: View }) {
+function SaveState({ view: { online, saving, savedAt, error, storageFull } }: { view: View }) {
   if (error) return <span className="tag warn">not saved</span>;
+  if (storageFull && !online)
+    return <span className="tag warn">offline, not saved: keep this page open</span>;
   if (!online) {
     return (
       <span className="tag warn" role="status" title="It is saved when the server answers again.">
@@ -181,7 +183,9 @@ export function SaveNotes({ writing: { draft, view } }: { writing: Writing }) {
               <>
                 <span>
                   {view.saving
-                    ? 'What you wrote is kept in this browser.'
+                    ? view.storageFull
+                      ? 'What you wrote is only on this page. Keep it open.'
+                      : 'What you wrote is kept in this browser.'
                     : 'What you wrote is not lost. It becomes part of the stored notebook when this is right.'}
                 </span>
                 <button type="button" className="btn small" onClick={draft.retry}>

@@ -1,5 +1,5 @@
-import { useQuery } from '@tanstack/react-query';
-import { Fragment, useContext, useEffect, useMemo, useRef, useState } from 'react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { Fragment, useCallback, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { loadNotebook } from '../../api/index.ts';
 import type { NotebookAnswer, NotebookCell, NotebookSpec, Session } from '../../api/types.ts';
@@ -13,6 +13,7 @@ import { AskedNotebook, type CellActions, CellCard } from './CellCard.tsx';
 import { CellComments } from './CellComments.tsx';
 import { ChartDialog } from './ChartDialog.tsx';
 import type { Point } from './CodeEditor.tsx';
+import { cellKey } from './cellKeys.ts';
 import { openOnes, useComments } from './comments.ts';
 import { dragHandle, dropPlace } from './drag.ts';
 import { NotebookHeader, SaveNotes, type Writing } from './NotebookHeader.tsx';
@@ -131,6 +132,17 @@ function peopleAt(people: Person[], cell: string): Person[] {
   return here.length > 0 ? here : NOBODY;
 }
 
+/** State that refers to a cell and follows it when it is renamed: its current name, and the setter. */
+function useCell(slug: string, { cells }: NotebookSpec) {
+  const client = useQueryClient();
+  const [key, setKey] = useState<string | null>(null);
+  const set = useCallback(
+    (name: string | null) => setKey(name && cellKey(client, slug, name)),
+    [client, slug],
+  );
+  return [cells.find(({ name }) => cellKey(client, slug, name) === key)?.name ?? null, set] as const;
+}
+
 const linkedCell = () => decodeURIComponent(window.location.hash.slice(1));
 
 const focusCell = (name: string | undefined) =>
@@ -154,13 +166,15 @@ interface NotebookViewProps {
 function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
   const { slug, resource } = notebook;
   const [asked, setValue] = useAsked(spec);
-  const failures = useKeptResults(slug, resource.status?.lastRunTime);
+  const failures = useKeptResults(slug, resource.status?.lastRunTime, spec.cells);
   const { running, run } = useRunner(slug, asked);
   const background = useBackground(slug, asked);
-  const [selected, setSelected] = useState<string | null>(null);
-  const [editing, setEditing] = useState<{ name: string; point: Point | null } | null>(null);
+  const client = useQueryClient();
+  const keyOf = (name: string) => cellKey(client, slug, name);
+  const [selected, setSelected] = useCell(slug, spec);
+  const [editing, setEditing] = useState<{ key: string; point: Point | null } | null>(null);
   const comments = useComments(slug);
-  const [commenting, setCommenting] = useState<string | null>(null);
+  const [commenting, setCommenting] = useCell(slug, spec);
   const [chart, setChart] = useState<ChartAsked | null>(null);
   const [removed, setRemoved] = useState<string | null>(null);
   const change = (next: NotebookSpec, typed = false) => {
@@ -182,7 +196,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
     }
     const next = addCell(spec, emptyCell(type), at);
     change(next.spec);
-    setEditing({ name: next.name, point: null });
+    setEditing({ key: keyOf(next.name), point: null });
   };
   const move = (name: string, to: number) => {
     change(moveCell(spec, name, to));
@@ -211,7 +225,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
       const cell = spec.cells[at];
       if (!writing || !cell) return;
       if (cell.chart) setChart({ name, chart: cell.chart, at });
-      else setEditing({ name, point: point ?? null });
+      else setEditing({ key: keyOf(name), point: point ?? null });
     },
     leave: (name) => {
       setEditing(null);
@@ -219,9 +233,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
     },
     rename: (name, wanted) => {
       if (wanted === name) return;
-      const next = renameCell(spec, name, wanted);
-      change(next.spec);
-      if (editing?.name === name) setEditing({ ...editing, name: next.name });
+      change(renameCell(spec, name, wanted).spec);
     },
     step: (name, by) => move(name, indexOf(name) + by),
     drop: (name, target, below) => {
@@ -253,7 +265,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
   const asksSomething = openOnes(comments.of(linkedCell())).length > 0;
   useEffect(() => {
     if (asksSomething) setCommenting(linkedCell());
-  }, [asksSomething]);
+  }, [asksSomething, setCommenting]);
 
   const draft = useContext(OpenDraft);
   useEffect(() => draft?.at(selected), [draft, selected]);
@@ -322,12 +334,12 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
             }
           />
           {spec.cells.map((cell, i) => (
-            <Fragment key={cell.name}>
+            <Fragment key={keyOf(cell.name)}>
               <CellCard
                 slug={slug}
                 cell={cell}
                 editable={writing !== null}
-                editing={editing?.name === cell.name ? editing : null}
+                editing={editing?.key === keyOf(cell.name) ? editing : null}
                 failure={failures[cell.name]}
                 run={background.runs[cell.name]}
                 refused={background.refused[cell.name]}

@@ -226,6 +226,9 @@ export class NotebookDocument {
     }, origin);
   }
 
+  /** The id of each cell, which survives a rename, by its name. */
+  cellIds = () => new Map([...this.#readCells()].map(([id, { name }]) => [name, id]));
+
   /** The text of a cell, to be typed into. */
   textOf(name: string): Y.Text | null {
     for (const [id, cell] of this.#readCells()) {

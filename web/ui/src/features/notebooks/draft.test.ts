@@ -173,6 +173,7 @@ class TestingSocket {
       for (const socket of others()) socket.tell({ ...message, name: 'Ada' });
     } else {
       const edit = (data as Uint8Array).slice();
+      if (edit.length > 1 << 20) return this.close();
       setTimeout(() => {
         if (!sockets.has(this)) return;
         Y.applyUpdate(doc, edit);
@@ -197,7 +198,9 @@ describe('a draft', () => {
       kept: () => kept,
       keep: (unsaved) => {
         kept = unsaved;
+        return true;
       },
+      identified: () => {},
       stored: () => {},
       ran: () => {},
       commented: () => {},
@@ -254,6 +257,25 @@ describe('a draft', () => {
     await vi.advanceTimersByTimeAsync(100);
     expect([server.spec().title, server.spec().cells[0]?.sql]).toEqual(['New', 'SELECT 1']);
     expect(kept).toBeNull();
+  });
+
+  it('should save an offline edit that is larger than a message', async () => {
+    const draft = await open();
+    server.cut();
+    await vi.advanceTimersByTimeAsync(10);
+    const large = [...'cdefghijk'].map((name) => query(name, `${name}${'語'.repeat(99_000)}`));
+    draft.change(spec(query('a', 'SEL'), ...large));
+    server.up = true;
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(server.spec()).toEqual(spec(query('a', 'SEL'), ...large));
+    expect(draft.read()).toMatchObject({ saving: false, online: true, error: null });
+  });
+
+  it('should refuse a single change that is larger than a message', async () => {
+    const draft = await open();
+    draft.textOf('a')?.insert(0, 'x'.repeat(1 << 20));
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(draft.read()).toMatchObject({ online: true, error: { code: 'BODY_TOO_LARGE' } });
   });
 
   it('should bring what was typed into a notebook that was made anew meanwhile', async () => {

@@ -10,11 +10,14 @@ import type { CellProgress, ErrorDetail, NotebookSpec } from '../../api/types.ts
 import { NotebookDocument } from './document.ts';
 import { merge } from './merge.ts';
 import { lookOf, othersIn, type Person } from './people.ts';
+import { splitUpdate } from './splitUpdate.ts';
 
 const RETRY_MILLIS = 200;
 const RETRY_MILLIS_MAX = 5000;
 const KEEP_MILLIS = 500;
 const TELL_MILLIS = 100;
+/** The server closes the socket on a larger message. */
+const EDIT_BYTES_MAX = 1 << 20;
 
 /** What changes a document here: the server, or a step that undo takes back. */
 const SERVER = 'server';
@@ -36,8 +39,10 @@ export interface Surroundings {
   connect: () => WebSocket;
   /** What was left unsaved in this browser. */
   kept: () => Unsaved | null;
-  /** Keeps in this browser what is not saved yet; null: everything is. */
-  keep: (unsaved: Unsaved | null) => void;
+  /** Keeps in this browser what is not saved yet; null: everything is. Returns false if the storage is full. */
+  keep: (unsaved: Unsaved | null) => boolean;
+  /** Receives the id of each cell by its name, before the page is notified of a change. */
+  identified: (ids: Map<string, string>) => void;
   /** The notebook itself was stored, for lists of it. */
   stored: () => void;
   /** Somebody runs a cell. */
@@ -55,6 +60,8 @@ export interface View {
   editable: boolean;
   online: boolean;
   saving: boolean;
+  /** Whether the browser had no room for the unsaved changes. */
+  storageFull: boolean;
   savedAt: number | null;
   /** Why it is not saved. */
   error: unknown;
@@ -109,6 +116,7 @@ export class Draft {
     editable: false,
     online: false,
     saving: false,
+    storageFull: false,
     savedAt: null,
     error: null,
     notes: [],
@@ -196,6 +204,7 @@ export class Draft {
   };
 
   #show(part: Partial<View>) {
+    if (part.spec) this.#surroundings.identified(this.#document.cellIds());
     const { undoStack, redoStack } = this.#undoing;
     this.#view = {
       ...this.#view,
@@ -340,15 +349,22 @@ export class Draft {
 
   #send() {
     if (!this.#view.online || this.#sent || this.#waiting.length === 0) return;
-    this.#sent = Y.mergeUpdates(this.#waiting);
-    this.#waiting = [];
+    const parts = splitUpdate(Y.mergeUpdates(this.#waiting), EDIT_BYTES_MAX);
+    if (parts.some((part) => part.length > EDIT_BYTES_MAX)) {
+      const message = 'A single change is larger than 1 MB and cannot be saved.';
+      const hint = 'Download the notebook from its menu, shorten the cell and import it as a new notebook.';
+      this.#show({ error: new WeirError(413, { code: 'BODY_TOO_LARGE', message, hint }) });
+      return;
+    }
+    this.#sent = parts[0] as Uint8Array;
+    this.#waiting = parts.slice(1);
     this.#socket?.send(this.#sent as Uint8Array<ArrayBuffer>);
   }
 
   #allSaved() {
     this.#base = this.#view.spec;
     this.#surroundings.keep(null);
-    this.#show({ savedAt: Date.now(), error: this.#refused });
+    this.#show({ savedAt: Date.now(), storageFull: false, error: this.#refused });
   }
 
   #unsaved(): Unsaved | null {
@@ -360,7 +376,7 @@ export class Draft {
 
   #keepNow = () => {
     const unsaved = this.#unsaved();
-    if (unsaved) this.#surroundings.keep(unsaved);
+    if (unsaved) this.#show({ storageFull: !this.#surroundings.keep(unsaved) });
   };
 
   #lost() {

@@ -12,6 +12,7 @@ import {
 } from '../../api/index.ts';
 import type { CellRun, Notebook, NotebookCell, NotebookSpec, QueryStatus } from '../../api/types.ts';
 import type { ResultData } from '../charts/data.ts';
+import { cellKey } from './cellKeys.ts';
 import { resourceOf, textOf } from './notebook.ts';
 
 /** As many as the server keeps. */
@@ -25,13 +26,21 @@ export interface CellResult extends ResultData {
   values: Record<string, string | null>;
 }
 
-const resultKey = (slug: string, cell: string) => ['notebook-result', slug, cell];
-const progressKey = (slug: string, cell: string) => ['notebook-progress', slug, cell];
+const resultKey = (client: QueryClient, slug: string, cell: string) => [
+  'notebook-result',
+  slug,
+  cellKey(client, slug, cell),
+];
+const progressKey = (client: QueryClient, slug: string, cell: string) => [
+  'notebook-progress',
+  slug,
+  cellKey(client, slug, cell),
+];
 
 /** The last result of a query cell. It stays while the cell is changed and run again. */
 export const useResult = (slug: string, cell: string) =>
   useQuery<CellResult>({
-    queryKey: resultKey(slug, cell),
+    queryKey: resultKey(useQueryClient(), slug, cell),
     enabled: false,
     staleTime: Infinity,
     gcTime: Infinity,
@@ -39,10 +48,10 @@ export const useResult = (slug: string, cell: string) =>
 
 /** How far a cell is that runs. */
 export const useProgress = (slug: string, cell: string) =>
-  useQuery<QueryStatus>({ queryKey: progressKey(slug, cell), enabled: false });
+  useQuery<QueryStatus>({ queryKey: progressKey(useQueryClient(), slug, cell), enabled: false });
 
 export const resultOf = (client: QueryClient, slug: string, cell: string) =>
-  client.getQueryData<CellResult>(resultKey(slug, cell));
+  client.getQueryData<CellResult>(resultKey(client, slug, cell));
 
 /** Whether a result is of another statement, of other cells that it read, or of other values. */
 export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, cell: NotebookCell): boolean {
@@ -110,14 +119,13 @@ export function runCell(
   spec: NotebookSpec,
   name: string,
 ): Promise<CellResult> {
+  const progress = progressKey(client, slug, name);
   return client.fetchQuery({
-    queryKey: resultKey(slug, name),
+    queryKey: resultKey(client, slug, name),
     queryFn: async ({ signal }) => {
       const sql = spec.cells.find((cell) => cell.name === name)?.sql ?? '';
       const started = await startCell(slug, name, withCellsFor(slug, spec, name), { signal });
-      const status = await ended(started.query, signal, (now) =>
-        client.setQueryData(progressKey(slug, name), now),
-      );
+      const status = await ended(started.query, signal, (now) => client.setQueryData(progress, now));
       if (status.state !== 'SUCCEEDED') throw placed(failureOf(status), sql, started.lettersAhead);
       const { columns, rows } = await loadRows(status.id, 0, ROWS_MAX, signal);
       return { status, columns, rows, sql, reads: started.reads, values: started.values };
@@ -129,7 +137,7 @@ export function runCell(
 }
 
 export const cancelCell = (client: QueryClient, slug: string, name: string) =>
-  client.cancelQueries({ queryKey: resultKey(slug, name) });
+  client.cancelQueries({ queryKey: resultKey(client, slug, name) });
 
 /** Runs cells one after another. One that fails says so in its place; one that is cancelled ends them all. */
 export function useRunner(slug: string, spec: NotebookSpec) {
@@ -152,18 +160,32 @@ export function useRunner(slug: string, spec: NotebookSpec) {
 
 /** Whether the cell shows what that query gave, or is about to show something newer. */
 export const isShown = (client: QueryClient, slug: string, cell: string, query: string) =>
-  client.isFetching({ queryKey: resultKey(slug, cell) }) > 0 ||
+  client.isFetching({ queryKey: resultKey(client, slug, cell) }) > 0 ||
   resultOf(client, slug, cell)?.status.id === query;
 
 /** Shows what cells gave, where nothing newer is shown. */
 export function showResults(client: QueryClient, slug: string, runs: CellRun[]) {
   for (const { name, sql, reads, values, status, rows } of runs) {
     if (!rows) continue;
+    // The server stores a result under the name that its cell had then, which another cell may have now.
+    const cached = client.getQueriesData<CellResult>({ queryKey: ['notebook-result', slug] });
+    if (cached.some(([, shown]) => shown?.status.id === status.id && shown.sql === sql)) continue;
     const kept = { status, columns: status.columns, rows, sql, reads: reads ?? {}, values: values ?? {} };
-    client.setQueryData(resultKey(slug, name), (shown: CellResult | undefined) =>
+    client.setQueryData(resultKey(client, slug, name), (shown: CellResult | undefined) =>
       shown && shown.status.submittedEpochMillis >= status.submittedEpochMillis ? shown : kept,
     );
   }
+}
+
+/** Gives a stored result to the cell that has its statement, if the cell of its name has another one. */
+export function followRenames(runs: CellRun[], cells: NotebookCell[]): CellRun[] {
+  const isCurrent = (cell: NotebookCell) =>
+    runs.some(({ name, sql }) => name === cell.name && sql === cell.sql);
+  return runs.map((run) => {
+    const same = cells.filter((cell) => cell.sql === run.sql);
+    if (same.some((cell) => cell.name === run.name)) return run;
+    return { ...run, name: same.find((cell) => !isCurrent(cell))?.name ?? run.name };
+  });
 }
 
 export const keptResultsKey = (slug: string) => ['notebook-results', slug];
@@ -172,11 +194,15 @@ export const keptResultsKey = (slug: string) => ['notebook-results', slug];
  * Shows what cells gave when somebody, or the notebook by itself, ran them last, until one is run here. Answers why
  * those failed that did.
  */
-export function useKeptResults(slug: string, lastRunTime: string | undefined): Record<string, WeirError> {
+export function useKeptResults(
+  slug: string,
+  lastRunTime: string | undefined,
+  cells: NotebookCell[],
+): Record<string, WeirError> {
   const client = useQueryClient();
   const { data } = useQuery({
     queryKey: [...keptResultsKey(slug), lastRunTime],
-    queryFn: () => loadNotebookResults(slug),
+    queryFn: async () => followRenames(await loadNotebookResults(slug), cells),
     placeholderData: (previous) => previous,
   });
   useEffect(() => showResults(client, slug, data ?? []), [client, data, slug]);

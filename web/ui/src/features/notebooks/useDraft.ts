@@ -2,6 +2,7 @@ import { type QueryClient, useQueryClient } from '@tanstack/react-query';
 import { createContext, useEffect, useState, useSyncExternalStore } from 'react';
 import type { Session } from '../../api/types.ts';
 import { hearRun } from './background.ts';
+import { followCells } from './cellKeys.ts';
 import { commentsKey } from './comments.ts';
 import { Draft, type Surroundings, type Unsaved } from './draft.ts';
 import { keptResultsKey } from './results.ts';
@@ -27,8 +28,10 @@ function writeKept(key: string, kept: Unsaved | null) {
   try {
     if (kept) localStorage.setItem(key, JSON.stringify(kept));
     else localStorage.removeItem(key);
+    return true;
   } catch {
     // No room: what is not saved lives as long as this page.
+    return false;
   }
 }
 
@@ -37,6 +40,7 @@ function surroundingsOf(client: QueryClient, slug: string, key: string): Surroun
     connect: () => new WebSocket(`${window.location.origin.replace(/^http/, 'ws')}/api/v1/live`),
     kept: () => readKept(key),
     keep: (unsaved) => writeKept(key, unsaved),
+    identified: (ids) => followCells(client, slug, ids),
     stored: () => {
       for (const queryKey of [['notebooks'], ['home']]) {
         void client.invalidateQueries({ queryKey, refetchType: 'none' });
