@@ -62,19 +62,25 @@ build() {
 }
 
 pictures() {
-  local out=$1 inputs fonts=node_modules/@expo-google-fonts/inter
+  local out=$1 inputs file font fonts=node_modules/@expo-google-fonts
   inputs="$(hash_of src vite.pictures.config.ts tsconfig.json package-lock.json)"
   if [ "$(cat dist-pictures/.inputs 2>/dev/null || true)" != "$inputs" ]; then
     require_node
     install build
     say "building the script that draws pictures"
     NODE_ENV=production node node_modules/vite/bin/vite.js build -c vite.pictures.config.ts --logLevel warn >&2
-    cp $fonts/400Regular/Inter_400Regular.ttf $fonts/600SemiBold/Inter_600SemiBold.ttf dist-pictures
-    cp $fonts/LICENSE_FONT dist-pictures/Inter_LICENSE
+    cp $fonts/inter/600SemiBold/Inter_600SemiBold.ttf dist-pictures
+    # The Open Font License requires its text beside each font.
+    for font in "$fonts"/*/400Regular/*_400Regular.ttf; do
+      cp "$font" dist-pictures
+      cp "${font%/400Regular/*}/LICENSE_FONT" "dist-pictures/$(basename "$font" _400Regular.ttf)_LICENSE"
+    done
     printf '%s' "$inputs" >dist-pictures/.inputs
   fi
   mkdir -p "$out"
-  cmp -s dist-pictures/pictures.js "$out/pictures.js" || cp dist-pictures/* "$out"
+  for file in dist-pictures/*; do
+    cmp -s "$file" "$out/${file##*/}" || cp "$file" "$out"
+  done
 }
 
 notebook() {

@@ -190,6 +190,7 @@ describe('results', () => {
     expect(field('a "b", c', ',')).toBe('"a ""b"", c"');
     expect(field('=cmd()', ',')).toBe("'=cmd()");
     expect(field(-5, ',')).toBe('-5');
+    expect(['-2*3', '-0.50', '-', ''].map((cell) => field(cell, ','))).toEqual(["'-2*3", '-0.50', '-', '""']);
     const text = delimited([{ name: 'a', type: 'VARCHAR', nullable: true }], [[null], ['x\ny']], ',');
     expect(text).toBe('a\r\n\r\n"x\ny"\r\n');
   });

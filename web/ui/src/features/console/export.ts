@@ -7,10 +7,14 @@ const PAGE_ROWS = 10_000;
 const text = (cell: unknown) =>
   cell === null || cell === undefined ? '' : typeof cell === 'object' ? JSON.stringify(cell) : String(cell);
 
+/** Starts like a formula. Decimals and large integers arrive as strings, so negative numbers are exempt. */
+const FORMULA = /^(?:[=+@\t\r]|-(?!(?:(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|Infinity)?$))/;
+
 /** One field; in quotes where it would be misread. A text that a spreadsheet would run as a formula stays text. */
 export function field(cell: unknown, delimiter: string): string {
+  if (cell === '' && delimiter === ',') return '""';
   const raw = text(cell);
-  const safe = typeof cell === 'string' && /^[=+@\t\r]/.test(raw) ? `'${raw}` : raw;
+  const safe = typeof cell === 'string' && FORMULA.test(raw) ? `'${raw}` : raw;
   return safe.includes(delimiter) || /["\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 

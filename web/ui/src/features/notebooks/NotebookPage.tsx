@@ -106,9 +106,9 @@ function useAsked(spec: NotebookSpec): [NotebookSpec, (name: string, value: stri
   const [search, setSearch] = useSearchParams();
   const asked = useMemo(
     () =>
-      withValues(spec, ({ name }) => {
+      withValues(spec, ({ name, type }) => {
         const value = search.get(`p.${name}`);
-        return value === '' ? null : (value ?? undefined);
+        return value === '' && type !== 'Text' ? null : (value ?? undefined);
       }),
     [spec, search],
   );

@@ -30,7 +30,9 @@ function withoutEmpty(value: unknown): unknown {
   if (value === null || typeof value !== 'object') return value;
   const kept = Object.entries(value)
     .map(([key, each]) => [key, withoutEmpty(each)] as const)
-    .filter(([, each]) => {
+    .filter(([key, each]) => {
+      // The empty string is a value of a text parameter; without a default the parameter is NULL.
+      if (key === 'default' && each === '') return (value as Parameter).type === 'Text';
       const empty = typeof each === 'object' && each !== null && Object.keys(each).length === 0;
       return !empty && each !== undefined && each !== null && each !== '' && each !== false;
     });

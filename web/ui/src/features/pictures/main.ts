@@ -1,6 +1,7 @@
 // First: what is below uses it while it is read.
 import './intl.ts';
-import { type Drawing, pagesOf } from './pages.ts';
+import { documentOf } from './document.ts';
+import type { Drawing } from './pages.ts';
 import { type Measure, measureWith } from './svg.ts';
 
 declare global {
@@ -13,4 +14,4 @@ declare global {
 // ECharts asks for a next frame, which a picture does not have.
 globalThis.setTimeout ??= (() => 0) as unknown as typeof setTimeout;
 measureWith((text, size, bold) => globalThis.weirMeasure(text, size, bold));
-globalThis.weirPages = (drawing) => JSON.stringify(pagesOf(JSON.parse(drawing) as Drawing));
+globalThis.weirPages = (drawing) => JSON.stringify(documentOf(JSON.parse(drawing) as Drawing));

@@ -20,12 +20,12 @@ const WIDTH = 1240;
 const HEIGHT = 876;
 const MARGIN = 24;
 const HEADING = 52;
-const CONTENT = WIDTH - 2 * MARGIN;
+export const CONTENT = WIDTH - 2 * MARGIN;
 const ROOM = HEIGHT - 2 * MARGIN;
 
 /** The grid of the page: rows of 8 pixels with gaps of 12. */
-const ROW = 20;
-const GAP = 12;
+export const ROW = 20;
+export const GAP = 12;
 
 const CHART_PX = 328;
 const FIGURE_PX = 88;
@@ -35,7 +35,7 @@ const READING_SCALE = 1.25;
 /** No page ends with fewer rows of a table that goes on. */
 const ROWS_MIN = 3;
 /** Rows of a table in one picture, which nobody turns pages of. */
-const PICTURE_ROWS = 50;
+export const PICTURE_ROWS = 50;
 const NOTHING: Answer = { columns: [], rows: [] };
 
 /** What is to be drawn. */

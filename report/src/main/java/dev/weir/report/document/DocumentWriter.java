@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes reports as files. Thread-safe. */
 public final class DocumentWriter {
@@ -28,23 +29,27 @@ public final class DocumentWriter {
       case EXCEL -> rowFiles.excel(report, name(report, "xlsx"));
       case PNG -> {
         List<Page> pages = pictures.draw(drawing(report, false));
-        yield rendered(report, "png", "image/png", pictures.png(pages.getFirst()));
+        yield rendered(report, pages, "png", "image/png", pictures.png(pages.getFirst()));
       }
       case PDF -> {
         List<Page> pages = pictures.draw(drawing(report, true));
-        yield rendered(report, "pdf", "application/pdf", pictures.pdf(pages, report.title()));
+        yield rendered(
+            report, pages, "pdf", "application/pdf", pictures.pdf(pages, report.title()));
       }
-      case HTML ->
-          rendered(
-              report,
-              "html",
-              "text/html; charset=UTF-8",
-              html(report).getBytes(StandardCharsets.UTF_8));
+      case HTML -> {
+        List<Page> pages = pictures.draw(drawing(report, true));
+        byte[] html = html(report, pages).getBytes(StandardCharsets.UTF_8);
+        yield rendered(report, pages, "html", "text/html; charset=UTF-8", html);
+      }
     };
   }
 
-  private static Document rendered(ReportRows report, String ending, String type, byte[] bytes) {
-    return new Document(name(report, ending), type, bytes, report.failureNotices());
+  private static Document rendered(
+      ReportRows report, List<Page> pages, String ending, String type, byte[] bytes) {
+    List<String> notices =
+        Stream.concat(report.failureNotices().stream(), pages.getFirst().notices().stream())
+            .toList();
+    return new Document(name(report, ending), type, bytes, notices);
   }
 
   /** The upper part of a dashboard as a small PNG without a heading. */
@@ -62,8 +67,7 @@ public final class DocumentWriter {
     return pictures.thumbnail(pictures.draw(drawing(plain, false)).getFirst());
   }
 
-  private String html(ReportRows report) {
-    List<Page> pages = pictures.draw(drawing(report, true));
+  private static String html(ReportRows report, List<Page> pages) {
     String title = report.title().replace("&", "&amp;").replace("<", "&lt;");
     return "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><title>"
         + title
@@ -81,7 +85,10 @@ public final class DocumentWriter {
     drawing.put("flow", report.flow());
     drawing.put("paged", paged);
     ObjectNode answers = drawing.putObject("answers");
-    report.charts().forEach((name, chart) -> answers.set(name, answer(chart)));
+    report
+        .charts()
+        .forEach(
+            (name, chart) -> answers.set(name, answer(LocalTimes.convert(chart, report.zone()))));
     return drawing.toString();
   }
 

@@ -5,7 +5,9 @@ import com.dokar.quickjs.QuickJsException;
 import com.dokar.quickjs.QuickJs_jniKt;
 import com.dokar.quickjs.binding.FunctionBinding;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,7 +30,20 @@ final class ChartScript {
   /** Of charts as they are; one that needs more is in a loop. */
   private static final long MEMORY_BYTES_MAX = 512L << 20;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /**
+   * Strings cross the JNI boundary as ASCII-only JSON in both directions. The binding mixes up
+   * UTF-8 and JNI's modified UTF-8, which corrupts NUL and every character beyond U+FFFF.
+   */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+  private static final String BRIDGE =
+      """
+      globalThis.weirAscii = (json) =>
+        json.replace(/[^ -~]/g, (c) => '\\\\u' + c.charCodeAt(0).toString(16).padStart(4, '0'));
+      globalThis.weirMeasure = (text, size, bold) =>
+        weirWidth(weirAscii(JSON.stringify(String(text))), size, bold);
+      """;
 
   private final QuickJs engine;
 
@@ -46,17 +61,28 @@ final class ChartScript {
     engine.setMemoryLimit(MEMORY_BYTES_MAX);
     FunctionBinding<Double> measure =
         given ->
-            fonts.width((String) given[0], ((Number) given[1]).doubleValue(), (boolean) given[2]);
-    engine.defineBinding("weirMeasure", measure);
+            fonts.width(
+                Characters.printable(decode((String) given[0])),
+                ((Number) given[1]).doubleValue(),
+                (boolean) given[2]);
+    engine.defineBinding("weirWidth", measure);
     ChartScript script = new ChartScript(engine);
-    String unused = script.evaluate(script() + "\n;''");
+    String unused = script.evaluate(BRIDGE + script() + "\n;''");
     return script;
   }
 
   /** Pages as JSON, for a drawing as JSON. */
   String pages(String drawing) {
     try {
-      return evaluate("weirPages(" + JSON.writeValueAsString(drawing) + ")");
+      return evaluate("weirAscii(weirPages(" + JSON.writeValueAsString(drawing) + "))");
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private static String decode(String json) {
+    try {
+      return JSON.readValue(json, String.class);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e);
     }

@@ -1,10 +1,13 @@
 package dev.weir.report.picture;
 
+import java.util.List;
+
 /**
  * A page of a document, or a picture.
  *
  * @param width in pixels of a screen
  * @param height in pixels of a screen
  * @param svg what is on it
+ * @param notices on the first page, the rows that the whole document omits
  */
-public record Page(int width, int height, String svg) {}
+public record Page(int width, int height, String svg, List<String> notices) {}

@@ -32,8 +32,6 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
-import org.apache.pdfbox.pdmodel.font.PDFont;
-import org.apache.pdfbox.pdmodel.font.PDType0Font;
 import org.apache.pdfbox.util.Matrix;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +67,15 @@ public final class Pictures {
   public List<Page> draw(String input) {
     try {
       String pages = drawer.submit(() -> script().pages(input)).get();
-      return JSON.readValue(pages, new TypeReference<List<Page>>() {});
+      return JSON.readValue(pages, new TypeReference<List<Page>>() {}).stream()
+          .map(
+              page ->
+                  new Page(
+                      page.width(),
+                      page.height(),
+                      Characters.printable(page.svg()),
+                      page.notices()))
+          .toList();
     } catch (ExecutionException e) {
       throw new IllegalStateException("the script that draws has failed", e.getCause());
     } catch (JsonProcessingException e) {
@@ -133,10 +139,11 @@ public final class Pictures {
       document.getDocumentInformation().setTitle(title);
       // Otherwise made from the time.
       document.setDocumentId(0L);
-      PDFont font = PDType0Font.load(document, Fonts.file(), true);
+      InvisibleText text = new InvisibleText(document, fonts());
       for (Page page : pages) {
-        add(document, font, page);
+        add(document, text, page);
       }
+      text.finish();
       document.save(out);
       return out.toByteArray();
     } catch (IOException e) {
@@ -144,7 +151,7 @@ public final class Pictures {
     }
   }
 
-  private void add(PDDocument document, PDFont font, Page page) throws IOException {
+  private void add(PDDocument document, InvisibleText text, Page page) throws IOException {
     float scale = PDRectangle.A4.getHeight() / page.width();
     PDPage sheet = new PDPage(new PDRectangle(PDRectangle.A4.getHeight(), page.height() * scale));
     document.addPage(sheet);
@@ -156,13 +163,13 @@ public final class Pictures {
     try (PDPageContentStream content = new PDPageContentStream(document, sheet)) {
       content.transform(Matrix.getScaleInstance(scale, scale));
       content.drawForm(graphics.getXFormObject());
-      texts.write(content, page.height(), font, fonts());
+      texts.write(content, page.height(), text);
     }
   }
 
   private SVGDocument parse(Page page) {
-    Fonts unused = fonts();
-    String text = page.svg().replace(SEMI_BOLD, "font-family:Inter SemiBold;");
+    String text =
+        TextOutlines.replace(page.svg(), fonts()).replace(SEMI_BOLD, "font-family:Inter SemiBold;");
     return Objects.requireNonNull(
         new SVGLoader()
             .load(

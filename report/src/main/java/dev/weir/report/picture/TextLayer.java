@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
-import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 import org.apache.pdfbox.util.Matrix;
 
@@ -100,16 +99,15 @@ final class TextLayer extends Graphics2DOutput {
   }
 
   /** Writes them, unseen, onto a page of that height whose origin is at the bottom. */
-  void write(PDPageContentStream content, int height, PDFont font, Fonts fonts) throws IOException {
+  void write(PDPageContentStream content, int height, InvisibleText text) throws IOException {
     content.beginText();
     content.setRenderingMode(RenderingMode.NEITHER);
     for (Line line : letters.placed) {
       AffineTransform at = new AffineTransform(1, 0, 0, -1, 0, height);
       at.concatenate(line.at());
       at.scale(1, -1);
-      content.setFont(font, line.size());
       content.setTextMatrix(new Matrix(at));
-      content.showText(fonts.known(line.text().toString()));
+      text.show(content, line.text().toString(), line.size());
     }
     content.endText();
   }

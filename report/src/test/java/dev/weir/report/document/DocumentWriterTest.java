@@ -1,0 +1,79 @@
+package dev.weir.report.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.crds.report.ReportFormat;
+import dev.weir.report.rows.ChartRows;
+import dev.weir.report.rows.ReportRows;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** HTML has the same pages as PDF, and is cheaper to write and to search. */
+class DocumentWriterTest {
+  private static final DocumentWriter WRITER = new DocumentWriter();
+
+  private static Document html(boolean flow, ChartRows rows) throws IOException {
+    String spec = "{\"charts\": [{\"name\": \"stock\", \"type\": \"Table\"}], \"layout\": []}";
+    return WRITER.write(
+        new ReportRows(
+            "Stock: by depot",
+            "",
+            "/",
+            new ObjectMapper().readTree(spec),
+            flow,
+            Map.of("stock", rows),
+            List.of(),
+            ZoneId.of("Asia/Tokyo")),
+        ReportFormat.HTML);
+  }
+
+  private static String text(Document document) {
+    return new String(document.bytes(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void shouldSplitAWideTableAndCutNoNumber() throws IOException {
+    List<ResultColumn> columns =
+        IntStream.range(0, 30)
+            .mapToObj(i -> new ResultColumn("total" + i, "BIGINT", true))
+            .toList();
+    List<Long> row = IntStream.range(0, 30).mapToObj(i -> 987_654_100L + i).toList();
+
+    Document document =
+        html(true, new ChartRows(columns, "[" + row + "]", false, null, null, null));
+
+    String digits = text(document).replace(",", "");
+    assertThat(row).allMatch(value -> digits.contains(">" + value + "<"));
+    assertThat(digits).contains("of 30)").doesNotContain("…");
+    assertThat(document.notices()).isEmpty();
+    assertThat(document.name()).isEqualTo("stock-by-depot.html");
+  }
+
+  @Test
+  void shouldContinueALongTableOfADashboardAndReportTheRest() throws IOException {
+    List<ResultColumn> columns = List.of(new ResultColumn("item", "VARCHAR", true));
+    String rows = IntStream.range(0, 80).mapToObj(i -> "[\"i" + i + "\"]").toList().toString();
+
+    Document document = html(false, new ChartRows(columns, rows, true, 4_000L, null, null));
+
+    assertThat(text(document)).contains(">i79<");
+    assertThat(document.notices()).containsExactly("stock: first 80 of 4,000 rows.");
+  }
+
+  @Test
+  void shouldShowInstantsInTheZoneOfTheReport() throws IOException {
+    List<ResultColumn> columns = List.of(new ResultColumn("at", "TIMESTAMP WITH TIME ZONE", true));
+    String rows = "[[\"2026-01-31T20:15:00Z\"],[null]]";
+
+    assertThat(text(html(true, new ChartRows(columns, rows, false, null, null, null))))
+        .contains("05:15")
+        .doesNotContain("20:15");
+  }
+}

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { tidy } from './notebook.ts';
+
+it('keeps the empty default of a text parameter, which is not NULL', () => {
+  const { parameters } = tidy({
+    title: 'Search',
+    warehouseRef: { name: 'local' },
+    cells: [],
+    parameters: [
+      { name: 'prefix', type: 'Text', default: '' },
+      { name: 'least', type: 'Number', default: '' },
+    ],
+  });
+
+  expect(parameters?.map((parameter) => parameter.default)).toEqual(['', undefined]);
+});

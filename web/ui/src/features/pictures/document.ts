@@ -1,0 +1,143 @@
+import type { ChartSpec } from '../../api/types.ts';
+import { tableColumns } from '../charts/tableColumns.ts';
+import { type Answer, rowsIn } from './card.ts';
+import { CONTENT, type Drawing, GAP, type Page, PICTURE_ROWS, pagesOf, ROW } from './pages.ts';
+import { textWidth } from './svg.ts';
+import { columnsOf } from './table.ts';
+
+/** Rows of a dashboard's table on the pages that continue it. */
+const APPENDIX_ROWS = 1_000;
+/** Both paddings of a cell, and a margin for rounding. */
+const CELL_PX = 24;
+const BAR_PX = 66;
+const COLUMN_PX_MAX = 420;
+/** Rows that a card may lose to its notice. */
+const NOTICE_ROWS = 2;
+/** The height of a card that the layout does not mention, at the least. */
+const UNPLACED_PX = 200;
+
+interface Table {
+  chart: ChartSpec;
+  answer: Answer;
+}
+
+const count = (value: number) => value.toLocaleString('en-GB');
+
+/** Indexes of the table's columns in groups that fit `width`. Later groups repeat the first column. */
+function columnGroups({ chart, answer }: Table, width: number): number[][] {
+  const widths = columnsOf(chart, answer).map((column) => {
+    const longest = column.cells.reduce((most, cell) => (cell.length > most.length ? cell : most), '');
+    const content = Math.max(
+      textWidth(column.title, 12, true),
+      textWidth(longest) + (column.shares ? BAR_PX : 0),
+    );
+    return Math.min(content + CELL_PX, COLUMN_PX_MAX);
+  });
+  const groups = [[0]];
+  const first = widths[0] ?? 0;
+  let used = first;
+  widths.slice(1).forEach((own, i) => {
+    if (used + own > width) {
+      groups.push([0]);
+      used = first;
+    }
+    groups.at(-1)?.push(i + 1);
+    used += own;
+  });
+  return groups;
+}
+
+/** A table that is wider than the page as several tables, so that no number is cut. */
+function split(table: Table): Table[] {
+  const { chart, answer } = table;
+  const groups = columnGroups(table, CONTENT - 2);
+  if (groups.length === 1) return [table];
+  const all = tableColumns(chart, answer, false);
+  return groups.map((group, i) => {
+    const places = group.flatMap((index) => all[index]?.at ?? []);
+    const columns = places.flatMap((at) => answer.columns[at] ?? []);
+    const names = columns.map(({ name }) => name.toLowerCase());
+    const range = `${i === 0 ? 1 : (group[1] ?? 0) + 1}–${(group.at(-1) ?? 0) + 1} of ${all.length}`;
+    return {
+      chart: {
+        ...chart,
+        name: `${chart.name}/${i}`,
+        title: `${chart.title ?? chart.name} (columns ${range})`,
+        columns: chart.columns?.filter(({ name }) => names.includes(name.toLowerCase())),
+      },
+      answer: { ...answer, columns, rows: answer.rows.map((row) => places.map((at) => row[at])) },
+    };
+  });
+}
+
+function tableOf(chart: ChartSpec, { answers }: Drawing): Table | null {
+  const answer = answers[chart.name];
+  return chart.type === 'Table' && answer && answer.rows.length > 0 ? { chart, answer } : null;
+}
+
+function withSplitTables(drawing: Drawing): Drawing {
+  const answers = { ...drawing.answers };
+  const charts = drawing.spec.charts.flatMap((chart) => {
+    const table = tableOf(chart, drawing);
+    const parts = table ? split(table) : [];
+    for (const part of parts) answers[part.chart.name] = part.answer;
+    return table ? parts.map((part) => part.chart) : [chart];
+  });
+  return { ...drawing, answers, spec: { ...drawing.spec, charts } };
+}
+
+const rowsWithinLimit = ({ chart, answer }: Table) => Math.min(answer.rows.length, chart.limit ?? Infinity);
+
+/** Whether the card of a dashboard may be too small for the table. */
+function overflows(table: Table, { spec }: Drawing): boolean {
+  const item = spec.layout?.find(({ chart }) => chart === table.chart.name);
+  const room = rowsIn(item ? item.h * ROW - GAP : UNPLACED_PX) - (table.answer.truncated ? NOTICE_ROWS : 0);
+  const width = ((item?.w ?? 6) * (CONTENT + GAP)) / 12 - GAP;
+  return rowsWithinLimit(table) > room || columnGroups(table, width).length > 1;
+}
+
+/** The tables that overflow their cards, one below the other; null if there are none. */
+function appendixOf(drawing: Drawing): Drawing | null {
+  const answers: Drawing['answers'] = {};
+  const charts = drawing.spec.charts.filter((chart) => {
+    const table = tableOf(chart, drawing);
+    if (!table || !overflows(table, drawing)) return false;
+    const { rows, truncated, totalRows } = table.answer;
+    answers[chart.name] = {
+      ...table.answer,
+      rows: rows.slice(0, APPENDIX_ROWS),
+      truncated: truncated || rows.length > APPENDIX_ROWS,
+      totalRows: truncated ? totalRows : rows.length,
+    };
+    return true;
+  });
+  if (charts.length === 0) return null;
+  return { ...drawing, title: `${drawing.title}: tables`, flow: true, answers, spec: { charts, layout: [] } };
+}
+
+/** For the message that carries the document: a sentence if rows of the chart are missing from it. */
+function omission(chart: ChartSpec, drawing: Drawing): string[] {
+  const { flow, paged, answers } = drawing;
+  const answer = answers[chart.name];
+  if (!answer) return [];
+  const name = chart.title ?? chart.name;
+  const total = answer.truncated ? answer.totalRows : answer.rows.length;
+  const of = total == null ? `more than ${count(answer.rows.length)}` : count(total);
+  const table = tableOf(chart, drawing);
+  if (table && !flow && !paged && overflows(table, drawing))
+    return [`${name}: of ${of} rows, the image has only the rows and columns that fit.`];
+  const room = paged ? (flow ? Infinity : APPENDIX_ROWS) : PICTURE_ROWS;
+  const shown = table ? Math.min(rowsWithinLimit(table), room) : answer.rows.length;
+  return shown === total ? [] : [`${name}: first ${count(shown)} of ${of} rows.`];
+}
+
+/** The pages of a report. Wide tables are split, and a dashboard's long tables continue on further pages. */
+export function documentOf(drawing: Drawing): (Page & { notices: string[] })[] {
+  const appendix = drawing.paged && !drawing.flow ? appendixOf(drawing) : null;
+  const pages = [
+    ...pagesOf(drawing.flow ? withSplitTables(drawing) : drawing),
+    ...(appendix ? pagesOf(withSplitTables(appendix)) : []),
+  ];
+  const notices = drawing.spec.charts.flatMap((chart) => omission(chart, drawing));
+  return pages.map((page, i) => ({ ...page, notices: i === 0 ? notices : [] }));
+}
