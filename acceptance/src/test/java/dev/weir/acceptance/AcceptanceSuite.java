@@ -343,6 +343,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(145)
+  void shouldWriteCompleteReportFiles() throws Exception {
+    ReportFiles.check(admin);
+  }
+
+  @Test
   @Order(200)
   void shouldKeepHistoryGrantsAndUsageAcrossARestart() throws Exception {
     String sql = "SELECT count(DISTINCT md5(city || amount::VARCHAR)) FROM orders";
