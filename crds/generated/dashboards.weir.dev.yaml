@@ -87,8 +87,9 @@ spec:
                                 - Percent
                                 type: string
                               unit:
-                                description: Written behind the value; the currency
-                                  when `kind` is Money.
+                                description: Written behind the value. When `kind`
+                                  is Money, the currency as an ISO 4217 code; no currency
+                                  sign when absent.
                                 maxLength: 20
                                 type: string
                             type: object
@@ -153,6 +154,13 @@ spec:
                             of the colour (HeatMap, PointMap, RegionMap) or of the
                             slice (Pie).
                           type: string
+                        values:
+                          description: 'Additional measures: a PivotTable shows them
+                            beside `value`, other types report them as not shown.'
+                          items:
+                            type: string
+                          maxItems: 20
+                          type: array
                         x:
                           description: Column along the horizontal axis; where a bin
                             starts (Histogram); time of the sparkline (BigNumber);
@@ -164,7 +172,8 @@ spec:
                             each. HeatMap: the first names the row. Histogram: the
                             first is the count. TimeSeries with several: the first
                             is drawn as bars, the others as lines. BigNumber: the
-                            first is the sparkline. PointMap: the first is the latitude.'
+                            first is the sparkline. PointMap: the first is the latitude.
+                            PivotTable: each is a row header.'
                           items:
                             type: string
                           maxItems: 20
@@ -195,8 +204,9 @@ spec:
                           - Percent
                           type: string
                         unit:
-                          description: Written behind the value; the currency when
-                            `kind` is Money.
+                          description: Written behind the value. When `kind` is Money,
+                            the currency as an ISO 4217 code; no currency sign when
+                            absent.
                           maxLength: 20
                           type: string
                       type: object
@@ -213,8 +223,9 @@ spec:
                       maxItems: 30
                       type: array
                     limit:
-                      description: Show at most so many rows; all that were returned
-                        when absent.
+                      description: Show only the first so many values of `x` (Bar,
+                        Line, Area, TimeSeries, HeatMap, PivotTable), slices (Pie)
+                        or rows (other types); the chart reports what it omits.
                       maximum: 100000.0
                       minimum: 1.0
                       type: integer
@@ -369,8 +380,9 @@ spec:
                           - Percent
                           type: string
                         unit:
-                          description: Written behind the value; the currency when
-                            `kind` is Money.
+                          description: Written behind the value. When `kind` is Money,
+                            the currency as an ISO 4217 code; no currency sign when
+                            absent.
                           maxLength: 20
                           type: string
                       type: object

@@ -108,8 +108,9 @@ spec:
                                     - Percent
                                     type: string
                                   unit:
-                                    description: Written behind the value; the currency
-                                      when `kind` is Money.
+                                    description: Written behind the value. When `kind`
+                                      is Money, the currency as an ISO 4217 code;
+                                      no currency sign when absent.
                                     maxLength: 20
                                     type: string
                                 type: object
@@ -158,6 +159,14 @@ spec:
                                 row), of the colour (HeatMap, PointMap, RegionMap)
                                 or of the slice (Pie).
                               type: string
+                            values:
+                              description: 'Additional measures: a PivotTable shows
+                                them beside `value`, other types report them as not
+                                shown.'
+                              items:
+                                type: string
+                              maxItems: 20
+                              type: array
                             x:
                               description: Column along the horizontal axis; where
                                 a bin starts (Histogram); time of the sparkline (BigNumber);
@@ -170,7 +179,7 @@ spec:
                                 the first is the count. TimeSeries with several: the
                                 first is drawn as bars, the others as lines. BigNumber:
                                 the first is the sparkline. PointMap: the first is
-                                the latitude.'
+                                the latitude. PivotTable: each is a row header.'
                               items:
                                 type: string
                               maxItems: 20
@@ -202,8 +211,9 @@ spec:
                               - Percent
                               type: string
                             unit:
-                              description: Written behind the value; the currency
-                                when `kind` is Money.
+                              description: Written behind the value. When `kind` is
+                                Money, the currency as an ISO 4217 code; no currency
+                                sign when absent.
                               maxLength: 20
                               type: string
                           type: object
@@ -212,8 +222,9 @@ spec:
                           description: Draw bars from left to right.
                           type: boolean
                         limit:
-                          description: Show at most so many rows; all that were returned
-                            when absent.
+                          description: Show only the first so many values of `x` (Bar,
+                            Line, Area, TimeSeries, HeatMap, PivotTable), slices (Pie)
+                            or rows (other types); the chart reports what it omits.
                           maximum: 100000.0
                           minimum: 1.0
                           type: integer

@@ -33,3 +33,21 @@ export async function runStatement(request: SubmitRequest, signal?: AbortSignal)
   const { columns, rows } = await loadRows(status.id, 0, request.rowsMax ?? 1000, signal);
   return { status, columns, rows };
 }
+
+/** The chart is correct without the count, so a slow one is abandoned. */
+const COUNT_TIMEOUT_MILLIS = 5000;
+
+/** The number of rows of a query without its row limit; null if counting fails or times out. */
+export async function countRows(request: SubmitRequest, signal?: AbortSignal): Promise<number | null> {
+  const sql = `SELECT count(*) FROM (\n${request.sql.trimEnd().replace(/;$/, '')}\n)`;
+  try {
+    const { rows } = await runStatement(
+      { ...request, sql, rowsMax: 1, timeoutMillis: COUNT_TIMEOUT_MILLIS },
+      signal,
+    );
+    return Number(rows[0]?.[0]);
+  } catch {
+    signal?.throwIfAborted();
+    return null;
+  }
+}

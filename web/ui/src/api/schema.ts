@@ -215,6 +215,7 @@ export interface DashboardSpec {
       series?: string;
       size?: string;
       value?: string;
+      values?: string[];
       x?: string;
       y?: string[];
     };
@@ -569,6 +570,7 @@ export interface NotebookSpec {
         series?: string;
         size?: string;
         value?: string;
+        values?: string[];
         x?: string;
         y?: string[];
       };

@@ -26,7 +26,9 @@ describe('numbers', () => {
     expect(compact(35_657_417, 2)).toBe('35.66M');
     expect(compact(-5)).toBe('−5');
     expect([999_999, 999_950, 999_499, 999.6].map((n) => compact(n))).toEqual(['1M', '1M', '999k', '1k']);
-    expect(formatNumber(999_999_999, { kind: 'Money', compact: true })).toBe('€1G');
+    expect(formatNumber(999_999_999, { kind: 'Money', unit: 'EUR', compact: true })).toBe('€1G');
+    expect(formatNumber(1234.5, { kind: 'Money', unit: 'USD' })).toBe('US$1,234.50');
+    expect(formatNumber(1234.5, { kind: 'Money' })).toBe('1,234.50');
     expect(formatNumber(5, { kind: 'Money', unit: 'points' })).toBe('5 points');
   });
 

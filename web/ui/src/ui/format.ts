@@ -53,11 +53,11 @@ export function compact(value: number, decimals?: number | null): string {
   return trueMinus(numberFormat(digits).format(part.value)) + part.suffix;
 }
 
-/** An amount with its currency; a unit that is no currency stands behind the number. */
-function money(value: number, unit: string | null | undefined, decimals: number, short: boolean): string {
+/** An amount with its currency; a unit that is no currency stands behind the number. No currency is assumed. */
+function money(value: number, currency: string | null | undefined, decimals: number, short: boolean): string {
   const part = short ? scaled(value, null) : { value, suffix: '' };
   const digits = short ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: decimals };
-  const currency = unit ?? 'EUR';
+  if (!currency) return short ? compact(value) : exact(value, decimals);
   if (!/^[A-Za-z]{3}$/.test(currency)) {
     return `${trueMinus(numberFormat(digits).format(part.value))}${part.suffix} ${currency}`;
   }

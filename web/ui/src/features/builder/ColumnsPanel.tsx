@@ -14,7 +14,7 @@ const ROLES: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, st
   Sankey: { x: 'From', y: 'To', value: 'Width' },
   PointMap: { x: 'Longitude', y: 'Latitude', size: 'Size', value: 'Colour', series: 'Group', label: 'Name' },
   RegionMap: { x: 'Countries', value: 'Colour' },
-  PivotTable: { x: 'Columns', y: 'Rows', value: 'Cells' },
+  PivotTable: { x: 'Columns', y: 'Rows', value: 'Cells', values: 'More cells' },
   Table: {},
 };
 const LINES: Partial<Record<keyof Encoding, string>> = {
@@ -23,6 +23,9 @@ const LINES: Partial<Record<keyof Encoding, string>> = {
   series: 'Split by',
   compare: 'Compared with',
 };
+
+/** As the resource allows. */
+const LIMIT_MAX = 100_000;
 
 interface ColumnsPanelProps {
   chart: ChartSpec;
@@ -34,10 +37,15 @@ interface ColumnsPanelProps {
 export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
   const roles = Object.entries(ROLES[chart.type] ?? LINES) as [keyof Encoding, string][];
   const encoding = chart.encoding ?? {};
-  if (roles.length === 0 || columns.length === 0) return null;
+  if (columns.length === 0) return null;
   const set = (role: keyof Encoding, names: string[]) => {
     const { [role]: _, ...rest } = encoding;
-    onChange({ encoding: names.length > 0 ? { ...rest, [role]: role === 'y' ? names : names[0] } : rest });
+    // Other types only report `values` as not shown, and have no field to change them.
+    if (chart.type !== 'PivotTable') delete (rest as Encoding).values;
+    onChange({
+      encoding:
+        names.length > 0 ? { ...rest, [role]: role === 'y' || role === 'values' ? names : names[0] } : rest,
+    });
   };
   return (
     <fieldset>
@@ -45,8 +53,8 @@ export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
       {roles.map(([role, title]) => {
         const value = encoding[role];
         const several =
-          role === 'y' &&
-          !['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PivotTable', 'PointMap'].includes(chart.type);
+          role === 'values' ||
+          (role === 'y' && !['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PointMap'].includes(chart.type));
         const chosen = Array.isArray(value) ? value : value ? [value] : [];
         // Several measures are several lines: one more choice for each that there is.
         const slots = several ? [...chosen, ''] : [chosen[0] ?? ''];
@@ -68,6 +76,21 @@ export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
           </label>
         ));
       })}
+      <label className="slot">
+        <span className="sm t2">Limit</span>
+        <input
+          className="field grow"
+          type="number"
+          min={1}
+          max={LIMIT_MAX}
+          placeholder="all"
+          value={chart.limit ?? ''}
+          onChange={(event) => {
+            const limit = Math.min(Math.floor(Number(event.target.value)), LIMIT_MAX);
+            onChange({ limit: limit >= 1 ? limit : undefined } as Partial<ChartSpec>);
+          }}
+        />
+      </label>
     </fieldset>
   );
 }

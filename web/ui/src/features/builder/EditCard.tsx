@@ -128,7 +128,7 @@ function NewRows({
   namespace: string | undefined;
   chart: ChartSpec;
 }) {
-  const rows = useRows(sql, namespace);
+  const rows = useRows(sql, namespace, chart);
   return <Drawn chart={chart} data={rows.data} error={rows.error} />;
 }
 

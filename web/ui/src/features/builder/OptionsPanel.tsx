@@ -1,3 +1,4 @@
+import { useId } from 'react';
 import type { ChartSpec, FilterSpec, NumberFormatSpec, ResultColumn } from '../../api/types.ts';
 
 const FORMATS: Record<NonNullable<NumberFormatSpec['kind']>, string> = {
@@ -21,12 +22,14 @@ interface OptionsPanelProps {
 /** How the chart is written and what a click on it does. */
 export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanelProps) {
   const format = chart.format ?? {};
+  const currencies = useId();
   const setFormat = (part: NumberFormatSpec) => {
     const next = { ...format, ...part };
     const said = Object.fromEntries(Object.entries(next).filter(([, v]) => v !== undefined && v !== ''));
     onChange({ format: said });
   };
   const { crossFilter } = chart;
+  const money = format.kind === 'Money';
   return (
     <fieldset>
       <legend>Look</legend>
@@ -44,9 +47,11 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
         <select
           className="field grow"
           value={format.kind ?? 'Number'}
-          onChange={(event) =>
-            setFormat({ kind: event.target.value as NonNullable<NumberFormatSpec['kind']> })
-          }
+          onChange={(event) => {
+            const kind = event.target.value as NonNullable<NumberFormatSpec['kind']>;
+            // A unit is not a currency, nor a currency a unit.
+            setFormat(kind === 'Money' || money ? { kind, unit: '' } : { kind });
+          }}
         >
           {Object.entries(FORMATS).map(([kind, title]) => (
             <option key={kind} value={kind}>
@@ -57,14 +62,16 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
       </label>
       <div className="slot">
         <label className="row sm t2 grow">
-          Unit
+          {money ? 'Currency' : 'Unit'}
           <input
             className="field grow"
             value={format.unit ?? ''}
             maxLength={20}
+            {...(money && { list: currencies, placeholder: 'USD, EUR, …' })}
             onChange={(event) => setFormat({ unit: event.target.value })}
           />
         </label>
+        {money && <Currencies id={currencies} />}
         <label className="row sm t2">
           Digits
           <input
@@ -132,6 +139,17 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
         </label>
       )}
     </fieldset>
+  );
+}
+
+function Currencies({ id }: { id: string }) {
+  const names = new Intl.DisplayNames('en', { type: 'currency' });
+  return (
+    <datalist id={id}>
+      {Intl.supportedValuesOf('currency').map((code) => (
+        <option key={code} value={code} label={names.of(code)} />
+      ))}
+    </datalist>
   );
 }
 

@@ -1,7 +1,6 @@
 import { lazy, Suspense, useRef, useState } from 'react';
 import { WeirError } from '../../api/client.ts';
 import type { Catalog, ChartSpec } from '../../api/types.ts';
-import { DataTable } from '../../ui/DataTable.tsx';
 import { QUIET_MILLIS, useAfter } from '../../ui/Delayed.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { duration, exact } from '../../ui/format.ts';
@@ -13,7 +12,7 @@ import type { EditorHandle } from '../console/Editor.tsx';
 import type { Builder } from './useBuilder.ts';
 
 const Editor = lazy(() => import('../console/Editor.tsx').then((m) => ({ default: m.Editor })));
-const ROWS_SHOWN = 200;
+const ROWS: ChartSpec = { name: 'rows', title: 'Rows', type: 'Table', limit: 200 };
 
 /** The chart as it is now, with its heading to write on. */
 export function Preview({ builder }: { builder: Builder }) {
@@ -89,13 +88,7 @@ export function Details({ builder, catalog }: DetailsProps) {
         {tab === 'sql' ? (
           <Statement builder={builder} catalog={catalog} />
         ) : (
-          rows.data && (
-            <DataTable
-              label="Rows"
-              columns={rows.data.columns.map((c, at) => ({ at, title: c.name, type: c.type }))}
-              rows={rows.data.rows.slice(0, ROWS_SHOWN)}
-            />
-          )
+          rows.data && <ChartView spec={ROWS} data={rows.data} />
         )}
       </div>
     </section>

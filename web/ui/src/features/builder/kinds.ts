@@ -7,6 +7,8 @@ export interface Shape {
   /** What splits: texts, times, truth values, and numbers that were grouped by. */
   groups: ResultColumn[];
   numbers: ResultColumn[];
+  /** The user chose each number as a measure, so a chart reports those that it does not show. */
+  measured?: boolean;
 }
 
 /** `grouped`: names that are known to be groups; otherwise all that are no numbers. */
@@ -15,6 +17,7 @@ export function shapeOf(columns: ResultColumn[], grouped?: string[]): Shape {
   return {
     groups: columns.filter(isGroup),
     numbers: columns.filter((c) => !isGroup(c) && typeKind(c.type) === 'number'),
+    ...(grouped && { measured: true }),
   };
 }
 
@@ -63,6 +66,8 @@ const sized = ({ groups: [x, series], numbers: [value] }: Shape): Encoding => ({
   value: named(value),
   ...(series && { series: series.name }),
 });
+
+const slices = (shape: Shape): Encoding => sized({ ...shape, groups: shape.groups.slice(0, 1) });
 
 const LATITUDE = /^(.*_)?lat(itude)?$/i;
 const LONGITUDE = /^(.*_)?(lon|lng|long|longitude)$/i;
@@ -140,7 +145,7 @@ export const KINDS: Kind[] = [
     fits: oneGroup,
     encode: xy,
   },
-  { name: 'Pie', type: 'Pie', needs: one, fits: oneGroup, encode: sized },
+  { name: 'Pie', type: 'Pie', needs: one, fits: oneGroup, encode: slices },
   {
     name: 'Histogram',
     type: 'Histogram',
@@ -176,7 +181,7 @@ export const KINDS: Kind[] = [
     fits: (shape) => oneGroup(shape) && shape.groups.some(isTime),
     encode: ({ groups, numbers }) => ({ x: named(groups.find(isTime)), value: named(numbers[0]) }),
   },
-  { name: 'Funnel', type: 'Funnel', needs: one, fits: oneGroup, encode: sized },
+  { name: 'Funnel', type: 'Funnel', needs: one, fits: oneGroup, encode: slices },
   { name: 'Treemap', type: 'Treemap', needs: one, fits: oneGroup, encode: sized },
   { name: 'Streams', type: 'Sankey', needs: 'two groups and a number', fits: twoGroups, encode: grid },
   {
@@ -201,7 +206,7 @@ export const KINDS: Kind[] = [
     type: 'PivotTable',
     needs: 'two groups and a number',
     fits: twoGroups,
-    encode: grid,
+    encode: (shape) => ({ ...grid(shape), y: names(shape.groups.slice(1)) }),
   },
   { name: 'Table', type: 'Table', needs: 'a column', fits: () => true, encode: () => ({}) },
 ];
@@ -231,14 +236,28 @@ export function suggest(shape: Shape, cycles = false): Kind {
   return find('Ranking');
 }
 
+/** As the resource allows. */
+const VALUES_MAX = 20;
+
+/** The names of the columns that an encoding does not use. */
+export function unencoded(columns: ResultColumn[], encoding: Encoding): string[] {
+  const used = Object.values(encoding).flat();
+  return names(columns).filter((name) => !used.includes(name));
+}
+
 /** A chart's look as `kind` draws the result. A line over time that adds up to a whole is an area, and so on. */
 export function lookOf(kind: Kind, shape: Shape): Look {
   const groups = [...shape.groups];
   // Times run along x, whatever was chosen first.
   if (!isTime(groups[0]) && groups.length === 2 && isTime(groups[1])) groups.reverse();
+  const encoding = kind.encode({ ...shape, groups });
+  const values = kind.type === 'Table' ? [] : unencoded(shape.numbers, encoding).slice(0, VALUES_MAX);
   return {
     type: kind.type,
-    encoding: kind.encode({ ...shape, groups }),
+    encoding:
+      values.length > 0 && (shape.measured || kind.type === 'PivotTable')
+        ? { ...encoding, values }
+        : encoding,
     horizontal: kind.is?.horizontal ?? false,
     stacked: kind.is?.stacked ?? kind.type === 'Area',
   };

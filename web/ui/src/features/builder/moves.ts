@@ -1,5 +1,7 @@
 import { type Layout, moveElement, verticalCompactor } from 'react-grid-layout/core';
-import type { LayoutItem } from '../../api/types.ts';
+import type { DashboardSpec, LayoutItem } from '../../api/types.ts';
+import { layoutOn, tabOf } from '../dashboards/layout.ts';
+import { isSame, withLayout } from './draft.ts';
 
 export const COLUMNS = 12;
 const H_MIN = 3;
@@ -11,6 +13,16 @@ export const toGrid = (items: LayoutItem[]): Layout =>
   items.map(({ chart, x, y, w, h }) => ({ i: chart, x, y, w, h, minW: W_MIN, minH: H_MIN }));
 export const fromGrid = (layout: Layout): LayoutItem[] =>
   layout.map(({ i, x, y, w, h }) => ({ chart: i, x, y, w, h }));
+
+/** The dashboard as the editor's grid displays it: every chart moved up as far as there is room. */
+export function compacted(spec: DashboardSpec): DashboardSpec {
+  const tabs = new Set(spec.charts.map((chart) => tabOf(spec, chart)));
+  return [...tabs].reduce((result, tab) => {
+    const items = layoutOn(result, tab);
+    const moved = fromGrid(verticalCompactor.compact(toGrid(items), COLUMNS));
+    return isSame(moved, items) ? result : withLayout(result, tab, moved);
+  }, spec);
+}
 
 const beside = (a: LayoutItem, b: LayoutItem) => a.x < b.x + b.w && b.x < a.x + a.w;
 

@@ -36,7 +36,8 @@ export interface Measure {
 }
 
 /** By the groups, the largest first figure first, or the last group (the newest) first. */
-export type Order = 'groups' | 'largest' | 'newest';
+const ORDERS = ['groups', 'largest', 'newest'] as const;
+export type Order = (typeof ORDERS)[number];
 
 /** What a chart asks of one table, by columns instead of SQL. */
 export interface Question {
@@ -46,6 +47,8 @@ export interface Question {
   measures: Measure[];
   order: Order;
   limit: number | null;
+  /** Among several groups, the index of the one along the axis. It is ordered first, with all its rows. */
+  category?: number;
 }
 
 const FUNCTIONS: Record<Aggregate, (column: string) => string> = {
@@ -95,9 +98,17 @@ export function columnNames({ groups, measures }: Question): string[] {
   return names;
 }
 
+const CATEGORY = '"ranked category"';
+const TOTAL = '"category total"';
+
+/** Joins the measure of each whole category. It is computed from the table, so averages rank correctly too. */
+const totalsJoin = (table: string, category: string, measure: string) =>
+  `JOIN (SELECT ${category} AS ${CATEGORY}, ${measure} AS ${TOTAL} FROM ${table} GROUP BY 1)\n` +
+  `  ON ${category} IS NOT DISTINCT FROM ${CATEGORY}`;
+
 /** The statement that answers the question. */
 export function sqlOf(question: Question): string {
-  const { table, groups, measures, order, limit } = question;
+  const { table, groups, measures, order, limit, category } = question;
   const names = columnNames(question);
   const terms = [...groups.map(groupSql), ...measures.map(measureSql)];
   const columns = terms.map((term, i) => {
@@ -106,12 +117,15 @@ export function sqlOf(question: Question): string {
   });
   const lines = ['SELECT', columns.join(',\n'), `FROM ${table}`];
   const places = groups.map((_, i) => i + 1);
-  if (groups.length > 0 && measures.length > 0) lines.push(`GROUP BY ${places.join(', ')}`);
-  if (groups.length > 0) {
-    const largest = order === 'largest' && measures.length > 0 ? [`${groups.length + 1} DESC`] : [];
-    const first = order === 'newest' ? ['1 DESC', ...places.slice(1)] : places;
-    lines.push(`ORDER BY ${[...largest, ...first].join(', ')}`);
+  const lead = (category ?? 0) + 1;
+  const keys = [order === 'newest' ? `${lead} DESC` : lead, ...places.filter((place) => place !== lead)];
+  if (order === 'largest' && measures.length > 0) {
+    if (category !== undefined)
+      lines.push(totalsJoin(table, terms[category] ?? '', terms[groups.length] ?? ''));
+    keys.unshift(category === undefined ? `${groups.length + 1} DESC` : `max(${TOTAL}) DESC`);
   }
+  if (groups.length > 0 && measures.length > 0) lines.push(`GROUP BY ${places.join(', ')}`);
+  if (groups.length > 0) lines.push(`ORDER BY ${keys.join(', ')}`);
   if (limit !== null) lines.push(`LIMIT ${limit}`);
   return lines.join('\n');
 }
@@ -155,12 +169,11 @@ export function questionOf(sql: string): Question | null {
   const text = sql.trim();
   const parts = /^SELECT\n([\s\S]+?)\nFROM (.+)([\s\S]*)$/.exec(text);
   if (!parts) return null;
-  const first = /ORDER BY (\d+) DESC/.exec(parts[3] ?? '')?.[1];
   const question: Question = {
     table: parts[2] ?? '',
     groups: [],
     measures: [],
-    order: first === undefined ? 'groups' : first === '1' ? 'newest' : 'largest',
+    order: 'groups',
     limit: Number(/\nLIMIT (\d+)$/.exec(parts[3] ?? '')?.[1] ?? 0) || null,
   };
   for (const line of (parts[1] ?? '').split(',\n')) {
@@ -171,7 +184,12 @@ export function questionOf(sql: string): Question | null {
     else if (group) question.groups.push(group);
     else return null;
   }
-  return sqlOf(question) === text ? question : null;
+  const variants = [question, ...question.groups.map((_, category) => ({ ...question, category }))];
+  return (
+    variants
+      .flatMap((variant) => ORDERS.map((order) => ({ ...variant, order })))
+      .find((candidate) => sqlOf(candidate) === text) ?? null
+  );
 }
 
 export interface Field {

@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { DashboardSpec } from '../../api/types.ts';
 import { isSame } from './draft.ts';
+import { compacted } from './moves.ts';
 
 const STEPS_MAX = 100;
 const KEY = 'weir.draft';
@@ -46,6 +47,8 @@ export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
   });
   const [base, setBase] = useState({ spec: stored, version: found?.version ?? version });
   const dirty = !isSame(steps.now, base.spec);
+  // The grid closes gaps when it renders; the saved layout must be the one that the user sees.
+  const spec = useMemo(() => compacted(steps.now), [steps.now]);
 
   useEffect(() => {
     try {
@@ -58,7 +61,7 @@ export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
   }, [dirty, key, steps.now, base.version]);
 
   return {
-    spec: steps.now,
+    spec,
     dirty,
     /** The version that a save has to meet. */
     version: base.version,

@@ -1,7 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { Spark } from '../../ui/Spark.tsx';
-import { encoded, numberAt, type ResultData } from './data.ts';
-import { comparison, courseOf, figure, thinned } from './figure.ts';
+import { encoded, measureText, numberAt, type ResultData } from './data.ts';
+import { caption, courseOf, figure, thinned } from './figure.ts';
+import { planChart } from './plan.ts';
 
 interface BigNumberProps {
   spec: ChartSpec;
@@ -11,17 +12,23 @@ interface BigNumberProps {
 
 /** A key figure: the value of the first row, its course over `x`, and what it is compared with. */
 export function BigNumber({ spec, data, unfiltered }: BigNumberProps) {
-  const value = numberAt(data.rows[0] ?? [], encoded(spec, data).value);
-  if (value === null) return <div className="big-number null">null</div>;
-  const { number, unit } = figure(spec, value);
+  const plan = planChart(spec, data);
+  const [first = []] = data.rows;
+  const at = encoded(spec, data).value;
+  const value = numberAt(first, at);
+  const { number, unit } =
+    value === null ? { number: measureText(spec, first, at), unit: '' } : figure(spec, value);
+  const words = caption(plan, unfiltered);
   return (
     <div className="big-number">
-      <b className="tn">
+      <b className={value === null ? 'null' : 'tn'}>
         {number}
         {unit && <small>{unit}</small>}
       </b>
-      <Spark values={thinned(courseOf(spec, data))} />
-      <div className="sm mut ell">{comparison(spec, data, unfiltered, value)}</div>
+      <Spark values={thinned(courseOf(spec, plan.data))} />
+      <div className="sm mut ell" title={words}>
+        {words}
+      </div>
     </div>
   );
 }

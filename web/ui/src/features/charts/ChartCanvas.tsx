@@ -1,8 +1,10 @@
 import type { ECharts } from 'echarts/core';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { tokensOf, useTheme } from '../../ui/theme.ts';
 import { buildOption, loadEngine, summary } from './build.ts';
+import { ChartFrame } from './ChartFrame.tsx';
 import type { ChartInput } from './option.ts';
+import { planChart } from './plan.ts';
 
 type Wanted = Pick<ChartInput, 'spec' | 'data' | 'selected' | 'unfiltered'>;
 
@@ -67,22 +69,33 @@ function useChart(
 
 /** A chart drawn by ECharts. Arrow keys walk its points, Enter chooses one. */
 export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn }: ChartCanvasProps) {
-  const outer = useRef<HTMLDivElement>(null);
+  const frame = useRef<HTMLDivElement>(null);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const chart = useChart(box, size, spec.type);
+  // The size with the notices: if the plan depended on the space that they leave, it could oscillate.
+  const viewport = useSize(frame);
+  // The planner of a map is loaded with the engine.
+  const plan = useMemo(
+    () => (chart && viewport ? planChart(spec, data, viewport) : null),
+    [chart, spec, data, viewport],
+  );
   const theme = useTheme();
   const [drawn, setDrawn] = useState(false);
   const at = useRef(-1);
-  const calls = useRef({ onMark, onDrawn });
-  calls.current = { onMark, onDrawn };
+  const choose = (row: number | undefined) => {
+    const source = plan?.sourceRows[row ?? -1] ?? -1;
+    if (source >= 0) onMark?.(source);
+  };
+  const calls = useRef({ choose, onDrawn });
+  calls.current = { choose, onDrawn };
 
   useEffect(() => {
-    if (!chart || !size?.width || !size.height) return;
+    if (!chart || !plan || !size?.width || !size.height) return;
     const started = performance.now();
     const option = buildOption({
-      spec,
-      data,
+      spec: plan.spec,
+      data: plan.data,
       selected,
       unfiltered,
       tokens: tokensOf(theme),
@@ -94,17 +107,15 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
     chart.setOption(option, { notMerge: true });
     calls.current.onDrawn?.(performance.now() - started);
     setDrawn(true);
-  }, [chart, size, spec, data, selected, unfiltered, theme]);
+  }, [chart, size, plan, selected, unfiltered, theme]);
 
   useEffect(() => {
     if (!chart) return;
-    const choose = (event: { data?: unknown }) => {
-      const row = (event.data as { row?: number } | undefined)?.row;
-      if (row !== undefined && row >= 0) calls.current.onMark?.(row);
-    };
-    chart.on('click', choose as (event: unknown) => void);
+    const click = (event: { data?: unknown }) =>
+      calls.current.choose((event.data as { row?: number } | undefined)?.row);
+    chart.on('click', click as (event: unknown) => void);
     return () => {
-      if (!chart.isDisposed()) chart.off('click', choose);
+      if (!chart.isDisposed()) chart.off('click', click);
     };
   }, [chart]);
 
@@ -121,8 +132,7 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
     if (!chart || (!step && event.key !== 'Enter')) return;
     const { series, data: marks } = points();
     if (event.key === 'Enter') {
-      const row = marks[at.current]?.row;
-      if (row !== undefined && row >= 0) calls.current.onMark?.(row);
+      choose(marks[at.current]?.row);
       return;
     }
     event.preventDefault();
@@ -131,18 +141,19 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
   };
 
   return (
-    <div
-      ref={outer}
-      className="chart"
-      role="img"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys walk the points.
-      tabIndex={0}
-      aria-label={summary(spec, data)}
-      data-drawn={drawn}
-      onKeyDown={walk}
-      onBlur={() => chart?.dispatchAction({ type: 'hideTip' })}
-    >
-      <div ref={box} style={{ position: 'absolute', inset: 0 }} />
-    </div>
+    <ChartFrame ref={frame} notices={plan?.notices ?? []}>
+      <div
+        className="chart"
+        role="img"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys walk the points.
+        tabIndex={0}
+        aria-label={summary(spec, plan?.data ?? data)}
+        data-drawn={drawn}
+        onKeyDown={walk}
+        onBlur={() => chart?.dispatchAction({ type: 'hideTip' })}
+      >
+        <div ref={box} style={{ position: 'absolute', inset: 0 }} />
+      </div>
+    </ChartFrame>
   );
 }

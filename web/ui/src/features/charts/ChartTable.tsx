@@ -1,6 +1,8 @@
 import type { ChartSpec, FilterChoice } from '../../api/types.ts';
 import { DataTable } from '../../ui/DataTable.tsx';
+import { ChartFrame } from './ChartFrame.tsx';
 import { columnAt, type ResultData, typeAt } from './data.ts';
+import { planChart } from './plan.ts';
 import { tableColumns } from './tableColumns.ts';
 import { isChosen } from './values.ts';
 
@@ -18,20 +20,20 @@ interface ChartTableProps {
 
 /** A chart's rows as a table: the Table type, and every other type on demand. */
 export function ChartTable({ spec, data, selected, all, onMark }: ChartTableProps) {
-  const rows = data.rows.slice(
-    0,
-    Math.min(spec.type === 'Table' ? (spec.limit ?? ROWS_MAX) : ROWS_MAX, ROWS_MAX),
-  );
+  const table: ChartSpec = spec.type === 'Table' ? spec : { name: spec.name, type: 'Table' };
+  const plan = planChart(table, data, { rowsMax: ROWS_MAX });
   const field = columnAt(data, spec.crossFilter?.field);
   return (
-    <DataTable
-      label={spec.title ?? spec.name}
-      columns={tableColumns(spec, data, all)}
-      rows={rows}
-      isOn={(row) =>
-        field >= 0 && selected !== undefined && isChosen(row[field], typeAt(data, field), selected)
-      }
-      {...(onMark && { onRow: onMark })}
-    />
+    <ChartFrame notices={plan.notices}>
+      <DataTable
+        label={spec.title ?? spec.name}
+        columns={tableColumns(spec, data, all)}
+        rows={plan.data.rows}
+        isOn={(row) =>
+          field >= 0 && selected !== undefined && isChosen(row[field], typeAt(data, field), selected)
+        }
+        {...(onMark && { onRow: onMark })}
+      />
+    </ChartFrame>
   );
 }

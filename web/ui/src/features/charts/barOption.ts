@@ -1,3 +1,4 @@
+import type { ChartSpec } from '../../api/types.ts';
 import { areYears } from '../../ui/format.ts';
 import { isPlain, keyOf, type Place, placesOf } from './axis.ts';
 import {
@@ -10,19 +11,17 @@ import {
   isNumber,
   isTime,
   measureName,
+  measureText,
   numberAt,
   type ResultData,
   seriesOf,
   typeAt,
   withUnit,
 } from './data.ts';
-import { largestSeries } from './lineOption.ts';
 import {
   axisStyle,
   baseOption,
   type ChartInput,
-  cutNote,
-  doubledNote,
   legendOption,
   type Mark,
   measureAxis,
@@ -30,6 +29,7 @@ import {
   tip,
   tooltipStyle,
 } from './option.ts';
+import type { Viewport } from './planRows.ts';
 import { isChosen } from './values.ts';
 
 /** Bars of more categories than this cannot be told apart. */
@@ -45,35 +45,28 @@ export function isFaded({ spec, data, selected }: ChartInput, row: unknown[]): b
   return selected !== undefined && field >= 0 && !isChosen(row[field], typeAt(data, field), selected);
 }
 
-/** The categories that are drawn, those of the first rows, and how many there are. */
-function shownPlaces({ spec, data, width, height }: ChartInput, e: Encoded, lying: boolean) {
-  // In a ranking, texts and names that are numbers stand as the rows do.
+/** In a ranking, strings and identifiers keep the order of the rows. */
+function isRanking(spec: ChartSpec, data: ResultData, e: Encoded): boolean {
   const names = !isNumber(data, e.x) || (isPlain(data, e.x) && !areYears(columnCells(data, e.x)));
-  const ranked = e.series < 0 && (lying || names);
-  const ordered = !ranked || isTime(data, e.x);
-  const room = lying
-    ? Math.max(3, Math.floor((height - 16) / ROW_PX_MIN))
-    : Math.max(BARS_MAX, ordered ? Math.floor(width / THIN_PX) : 0);
-  const all = placesOf([data], e.x, ranked);
-  const first = new Set(placesInRows(data, e.x).slice(0, Math.min(spec.limit ?? room, room)));
-  return {
-    places: all.filter((place) => first.has(place.key)),
-    wanted: Math.min(all.length, spec.limit ?? all.length),
-  };
+  return e.series < 0 && (spec.horizontal === true || names);
 }
 
-const placesInRows = (data: ResultData, at: number) => [
-  ...new Set(data.rows.map((row) => keyOf(data, row, at))),
-];
+/** How many categories a bar chart has room for. */
+export function barsThatFit(spec: ChartSpec, data: ResultData, { width = 0, height }: Viewport): number {
+  if (spec.horizontal) return height ? Math.max(3, Math.floor((height - 16) / ROW_PX_MIN)) : BARS_MAX;
+  const e = encoded(spec, data);
+  const ordered = !isRanking(spec, data, e) || isTime(data, e.x);
+  return Math.max(BARS_MAX, ordered ? Math.floor(width / THIN_PX) : 0);
+}
 
 /** Bar, upright or lying. */
 export function barOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const lying = spec.horizontal === true;
   const e = encoded(spec, data);
-  const { places, wanted } = shownPlaces(input, e, lying);
+  const places = placesOf([data], e.x, isRanking(spec, data, e));
   const categories = places.map((place) => place.label);
-  const shown = largestSeries(data, seriesOf(data, e));
+  const shown = seriesOf(data, e);
   const single = shown.length === 1;
   const colours = colourIndexes(
     shown.map((s) => s.name),
@@ -81,7 +74,6 @@ export function barOption(input: ChartInput): Option {
     t.cat.length,
   );
   const place = new Map(places.map(({ key }, i) => [key, i]));
-  let doubled = 0;
   const reference = numberAt(data.rows[0] ?? [], e.compare);
 
   const series = shown.map((s, i) => {
@@ -91,7 +83,6 @@ export function barOption(input: ChartInput): Option {
       const at = place.get(keyOf(data, cells, e.x));
       const value = numberAt(cells, s.y);
       if (at === undefined || value === null) continue;
-      if (marks[at]) doubled++;
       const beyond = spec.threshold != null && value >= spec.threshold;
       const faded = isFaded(input, cells);
       const colour = beyond ? t.cat[1] : t.cat[single ? 0 : (colours[i] ?? 0)];
@@ -154,7 +145,6 @@ export function barOption(input: ChartInput): Option {
       formatter: (p: { name: string; seriesName: string; value: number | null }) =>
         tip(p.name, [`${p.seriesName}: ${withUnit(spec, p.value)}`]),
     },
-    graphic: doubledNote(t, doubled) ?? cutNote(t, places.length, wanted, 'shown'),
     xAxis: lying ? value : category,
     yAxis: lying ? (single ? [category, valueColumn(input, places, shown[0]?.y ?? -1)] : category) : value,
     series: series as Option['series'],
@@ -164,7 +154,7 @@ export function barOption(input: ChartInput): Option {
 /** The numbers in a column of their own at the right edge, where no bar or line crosses them. */
 function valueColumn({ spec, data, tokens: t }: ChartInput, places: Place[], y: number) {
   const e = encoded(spec, data);
-  const values = new Map(data.rows.map((row) => [keyOf(data, row, e.x), numberAt(row, y)]));
+  const values = new Map(data.rows.map((row) => [keyOf(data, row, e.x), measureText(spec, row, y)]));
   return {
     type: 'category',
     data: places.map((place) => place.label),
@@ -176,7 +166,7 @@ function valueColumn({ spec, data, tokens: t }: ChartInput, places: Place[], y: 
       interval: 0,
       color: t['text-2'],
       fontSize: 11,
-      formatter: (_: string, i: number) => formatted(spec, values.get(places[i]?.key ?? '') ?? null),
+      formatter: (_: string, i: number) => values.get(places[i]?.key ?? '') ?? '',
     },
   };
 }

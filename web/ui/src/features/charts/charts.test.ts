@@ -11,7 +11,8 @@ import { outlinesFor, viewOf, WORLD } from './mapView.ts';
 import './moreEngine.ts';
 import { hasCycle, sankeyOption } from './moreOptions.ts';
 import { type ChartInput, escapeHtml, type Mark, niceStep } from './option.ts';
-import { pieces, slices } from './otherOptions.ts';
+import { pieces } from './otherOptions.ts';
+import { planChart } from './plan.ts';
 import { isValue, valueText } from './values.ts';
 
 const column = (name: string, type: string) => ({ name, type, nullable: true });
@@ -20,8 +21,7 @@ const data = (columns: [string, string][], rows: unknown[][]): ResultData => ({
   rows,
 });
 const input = (spec: Partial<ChartSpec>, result: ResultData, more: Partial<ChartInput> = {}): ChartInput => ({
-  spec: { name: 'c', type: 'Bar', ...spec },
-  data: result,
+  ...planChart({ name: 'c', type: 'Bar', ...spec }, result, { width: 600, height: 300 }),
   tokens: tokensOf('light'),
   dark: false,
   width: 600,
@@ -63,21 +63,6 @@ describe('bars', () => {
     expect(chosen.map((m) => m.itemStyle?.color)).toEqual([t.cat[0], t.seq[1], undefined]);
     const over = marks(buildOption(input({ ...spec, threshold: 0.23 }, airports)));
     expect(over.map((m) => m.itemStyle?.color)).toEqual([t.cat[1], t.cat[0], undefined]);
-  });
-
-  it('should say when not all of them fit', () => {
-    const many = data(
-      [
-        ['origin', 'VARCHAR'],
-        ['late', 'DOUBLE'],
-      ],
-      Array.from({ length: 229 }, (_, i) => [`A${i}`, i]),
-    );
-    const note = (more: Partial<ChartSpec>) =>
-      (buildOption(input({ ...spec, ...more }, many)) as { graphic?: { style: { text: string } } })?.graphic
-        ?.style.text;
-    expect(note({})).toBe('60 of 229 shown');
-    expect(note({ limit: 10 })).toBeUndefined();
   });
 
   it('should draw at most the limit', () => {
@@ -134,7 +119,7 @@ describe('bars', () => {
     expect(colours('VARCHAR', ['', 'null', null], { values: [null] })).toEqual([false, false, true]);
   });
 
-  it('should name the empty text, and say when rows hide one another', () => {
+  it('should name the empty text', () => {
     const option = buildOption(
       input(
         spec,
@@ -150,9 +135,8 @@ describe('bars', () => {
           ],
         ),
       ),
-    ) as unknown as { xAxis: { data: string[] }; graphic: { style: { text: string } } };
+    ) as unknown as { xAxis: { data: string[] } };
     expect(option.xAxis.data).toEqual(["''", 'a']);
-    expect(option.graphic.style.text).toBe('1 row hidden: not one for each place');
   });
 });
 
@@ -373,7 +357,7 @@ describe('maps', () => {
     ]);
   });
 
-  it('should colour the countries of the rows, and say how many are none', () => {
+  it('should colour the countries of the rows', () => {
     const visits = data(
       [
         ['country', 'VARCHAR'],
@@ -388,9 +372,8 @@ describe('maps', () => {
     const option = buildOption(input({ type: 'RegionMap', encoding: { x: 'country', value: 'n' } }, visits));
     expect(marks(option).map((m) => [m.value, m.row])).toEqual([
       [3, 0],
-      [2, 2],
+      [2, 1],
     ]);
-    expect(JSON.stringify(option?.graphic)).toContain('2 of 3 rows are on the map');
   });
 
   it('should put points where they are, without those that are nowhere', () => {
@@ -465,33 +448,6 @@ describe('heat map', () => {
     expect(niceStep(0, 0.58, 6)).toBeCloseTo(0.1);
     expect(niceStep(0, 9000, 6)).toBe(2000);
     expect(niceStep(5, 5, 6)).toBeGreaterThan(0);
-  });
-});
-
-describe('pie', () => {
-  it('should add up the smallest as Other', () => {
-    const list = slices(
-      data(
-        [
-          ['n', 'VARCHAR'],
-          ['v', 'DOUBLE'],
-        ],
-        [
-          ['a', 1],
-          ['b', 5],
-          ['c', 2],
-          ['d', 3],
-        ],
-      ),
-      0,
-      1,
-      3,
-    );
-    expect(list.map((s) => [s.name, s.value])).toEqual([
-      ['b', 5],
-      ['d', 3],
-      ['Other', 3],
-    ]);
   });
 });
 

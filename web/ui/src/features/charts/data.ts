@@ -17,7 +17,14 @@ export interface ResultData {
   truncated?: boolean;
   /** Rows of the whole result when it is truncated; absent if they were not counted. */
   totalRows?: number | null;
+  /** Set by `planChart`: the value that stands for the series or slices that it has combined. */
+  other?: string;
 }
+
+const ROWS_DEFAULT = 10_000;
+
+/** Rows to fetch for a chart, as `ChartQuery.rowsToRender` on the server. `planChart` applies the `limit`. */
+export const rowsToRender = (spec: ChartSpec) => Math.max(ROWS_DEFAULT, spec.limit ?? 0);
 
 /** Where a column is, by name; names of SQL do not mind case. -1 when there is none. */
 export function columnAt(data: ResultData, name: string | null | undefined): number {
@@ -120,6 +127,14 @@ export const measureName = (data: ResultData, at: number) =>
 export const formatted = (spec: ChartSpec, value: number | null, short = false) =>
   value === null ? 'null' : formatNumber(value, spec.format, short);
 
+/** A measure in a cell; a value that is not a number, such as NaN, keeps its own text. */
+export function measureText(spec: ChartSpec, row: unknown[], at: number): string {
+  const value = numberAt(row, at);
+  return value === null && typeof row[at] === 'string' ? row[at] : formatted(spec, value);
+}
+
+export const isStacked = (spec: ChartSpec) => spec.stacked === true || spec.type === 'Area';
+
 /** The number with its unit, for labels that stand alone. */
 export function withUnit(spec: ChartSpec, value: number | null): string {
   const unit =
@@ -150,7 +165,8 @@ export function seriesOf(data: ResultData, e: Encoded): Series[] {
     if (group) group.rows.push(i);
     else groups.set(key, { name: labelOf(data, row, e.series), y, rows: [i] });
   }
-  return [...groups.values()];
+  const isOther = ({ name }: Series) => Number(name === data.other);
+  return [...groups.values()].sort((a, b) => isOther(a) - isOther(b));
 }
 
 const HASH_PRIME = 16_777_619;

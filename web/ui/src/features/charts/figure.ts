@@ -1,7 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
-import { formatNumber, percent } from '../../ui/format.ts';
-import { lineAxis } from './axis.ts';
-import { encoded, measureName, numberAt, type ResultData } from './data.ts';
+import { exact, formatNumber, percent } from '../../ui/format.ts';
+import { keyOf, lineAxis } from './axis.ts';
+import { encoded, isNumber, labelOf, measureName, numberAt, type ResultData } from './data.ts';
+import type { ChartPlan } from './plan.ts';
 
 const SPARK_POINTS = 60;
 
@@ -50,8 +51,41 @@ export function courseOf(spec: ChartSpec, data: ResultData): number[] {
     .map((point) => point.value as number);
 }
 
+/** The column that names the first row; -1 if there is none. */
+function periodColumn(spec: ChartSpec, data: ResultData): number {
+  const { x } = encoded(spec, data);
+  return spec.encoding?.x || !isNumber(data, x) ? x : -1;
+}
+
+/** Names the row that a big number shows, such as "year 2024"; empty when the value applies to all rows. */
+export function periodOf(spec: ChartSpec, data: ResultData): string {
+  const e = encoded(spec, data);
+  const [first = []] = data.rows;
+  const constant = data.rows.every((row) => row[e.value] === first[e.value]);
+  // A total that is repeated beside the values of a sparkline.
+  if (constant && (e.y[0] !== e.value || (data.rows.length === 1 && !spec.encoding?.x))) return '';
+  const at = periodColumn(spec, data);
+  if (at >= 0) return `${measureName(data, at)} ${labelOf(data, first, at)}`;
+  return data.rows.length > 1 ? `first of ${exact(data.rows.length)} rows` : '';
+}
+
+/** The value without the page's filters, for the same period. */
+function unfilteredValue(spec: ChartSpec, data: ResultData, unfiltered: ResultData): number | null {
+  const at = periodOf(spec, data) ? periodColumn(spec, data) : -1;
+  const period = keyOf(data, data.rows[0] ?? [], at);
+  const row = unfiltered.rows.find((cells) => keyOf(unfiltered, cells, at) === period);
+  return numberAt(row ?? [], encoded(spec, unfiltered).value);
+}
+
+/** The line below a big number: its period, its notices and its comparison. */
+export function caption({ spec, data, notices }: ChartPlan, unfiltered?: ResultData): string {
+  const value = numberAt(data.rows[0] ?? [], encoded(spec, data).value);
+  const compared = value === null ? '' : comparison(spec, data, unfiltered, value);
+  return [periodOf(spec, data), ...notices, compared].filter(Boolean).join(' · ');
+}
+
 /** What stands below the figure: how it differs from what it is compared with, or the subtitle. */
-export function comparison(
+function comparison(
   spec: ChartSpec,
   data: ResultData,
   unfiltered: ResultData | undefined,
@@ -61,7 +95,7 @@ export function comparison(
   const base = numberAt(data.rows[0] ?? [], e.compare);
   if (base !== null)
     return `${difference(spec, value, base)} vs ${measureName(data, e.compare)} ${formatNumber(base, spec.format)}`;
-  const whole = unfiltered && numberAt(unfiltered.rows[0] ?? [], encoded(spec, unfiltered).value);
+  const whole = unfiltered && unfilteredValue(spec, data, unfiltered);
   // Where the filters change nothing there is nothing to compare.
   if (whole != null && whole !== value)
     return `${difference(spec, value, whole)} vs all ${formatNumber(whole, spec.format)}`;

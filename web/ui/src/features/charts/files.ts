@@ -4,9 +4,11 @@ import type { ChartSpec } from '../../api/types.ts';
 import { saveFile } from '../../ui/saveFile.ts';
 import { tokensOf } from '../../ui/theme.ts';
 import { delimited } from '../console/export.ts';
+import { noticeLines, noticesHeight, noticesSvg } from '../pictures/notices.ts';
 import { buildOption, loadEngine } from './build.ts';
 import type { ResultData } from './data.ts';
 import { escapeHtml, FONT } from './option.ts';
+import { planChart } from './plan.ts';
 
 use([SVGRenderer]);
 
@@ -27,9 +29,11 @@ export const fileName = (title: string) =>
 export async function svgOf(chart: ChartSpec, data: ResultData): Promise<string> {
   const { init } = await loadEngine(chart.type);
   const t = tokensOf('light');
-  const drawing = init(null, null, { renderer: 'svg', ssr: true, width: WIDTH, height: HEIGHT - HEAD });
-  const input = { spec: chart, data, tokens: t, dark: false, width: WIDTH, height: HEIGHT - HEAD };
-  const option = buildOption(input);
+  const plan = planChart(chart, data, { width: WIDTH, height: HEIGHT - HEAD });
+  const lines = noticeLines(plan.notices, WIDTH);
+  const size = { width: WIDTH, height: HEIGHT - HEAD - noticesHeight(lines) };
+  const drawing = init(null, null, { renderer: 'svg', ssr: true, ...size });
+  const option = buildOption({ spec: plan.spec, data: plan.data, tokens: t, dark: false, ...size });
   if (option) drawing.setOption(option);
   const inner = drawing.renderToSVGString().replace('<svg ', `<svg y="${HEAD}" `);
   drawing.dispose();
@@ -41,7 +45,7 @@ export async function svgOf(chart: ChartSpec, data: ResultData): Promise<string>
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}" viewBox="0 0 ${WIDTH} ${HEIGHT}">` +
     `<rect width="100%" height="100%" fill="${t.surface}"/>` +
     `<text x="16" y="26" font-family="${FONT}" font-size="15" font-weight="600" fill="${t.text}">${title}${small}</text>` +
-    `${inner}</svg>`
+    `${inner}${noticesSvg(lines, HEIGHT, t)}</svg>`
   );
 }
 

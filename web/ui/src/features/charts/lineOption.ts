@@ -3,8 +3,8 @@ import { isPlain, keyOf, type LineAxis, lineAxis } from './axis.ts';
 import {
   colourIndexes,
   encoded,
-  GROUPS_MAX,
   grainOf,
+  isStacked,
   labelOf,
   measureName,
   numberAt,
@@ -17,8 +17,6 @@ import {
   axisStyle,
   baseOption,
   type ChartInput,
-  cutNote,
-  doubledNote,
   legendOption,
   measureAxis,
   type Option,
@@ -42,15 +40,6 @@ const TIME_LABELS = {
 const DAY_LABELS = { ...TIME_LABELS, year: '{d} {MMM} {yyyy}', month: '{d} {MMM}' };
 const WEEKS = 60;
 const NARROW = 420;
-
-const total = (data: ResultData, s: Series) =>
-  s.rows.reduce((sum, i) => sum + Math.abs(numberAt(data.rows[i] ?? [], s.y) ?? 0), 0);
-
-/** Largest first, cut to the groups that have a colour. */
-export function largestSeries(data: ResultData, series: Series[]): Series[] {
-  if (series.length <= GROUPS_MAX) return series;
-  return [...series].sort((a, b) => total(data, b) - total(data, a)).slice(0, GROUPS_MAX);
-}
 
 interface Point {
   value: [number, number | null];
@@ -88,8 +77,7 @@ function stackedPoints(data: ResultData, s: Series, axis: LineAxis): Point[] {
 export function lineOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width } = input;
   const e = encoded(spec, data);
-  const all = seriesOf(data, e);
-  const shown = largestSeries(data, all);
+  const shown = seriesOf(data, e);
   // Several measures over time: the first is the raw reading, drawn as faint bars, the others the lines through it.
   const bars = spec.type === 'TimeSeries' && e.series < 0 && shown.length > 1;
   const lineCount = shown.length - (bars ? 1 : 0);
@@ -100,16 +88,13 @@ export function lineOption(input: ChartInput): Option {
     e.series >= 0,
     t.cat.length,
   );
-  const stacked = (spec.stacked || spec.type === 'Area') && shown.length > 1;
+  const stacked = isStacked(spec) && shown.length > 1;
   const axis = lineAxis(spec, input.unfiltered ? [data, input.unfiltered] : [data], e.x);
   const ghost = [...compareLine(input, axis), ...ghostLine(input, axis, bars)];
-  let doubled = 0;
 
   const lines = shown.map((s, i) => {
     const colour = t.cat[bars ? Math.max(0, i - 1) : (colours[i] ?? 0)];
-    const own = pointsOf(data, s, axis);
-    const points = stacked ? stackedPoints(data, s, axis) : own;
-    if (stacked) doubled += own.length - new Set(own.map((point) => point.value[0])).size;
+    const points = (stacked ? stackedPoints : pointsOf)(data, s, axis);
     if (bars && i === 0) {
       return {
         type: 'bar',
@@ -163,7 +148,6 @@ export function lineOption(input: ChartInput): Option {
         );
       },
     },
-    graphic: doubledNote(t, doubled) ?? cutNote(t, shown.length, all.length, 'series'),
     xAxis: along(input, axis, e.x, bars),
     yAxis: {
       ...measureAxis(
@@ -265,7 +249,8 @@ const dashed = (name: string, points: Point[], t: ChartInput['tokens']) => ({
 
 /** The unfiltered series behind the filtered one, dashed and grey. Only where one line stands for the chart. */
 function ghostLine({ spec, unfiltered, tokens: t }: ChartInput, axis: LineAxis, bars: boolean) {
-  if (!unfiltered) return [];
+  // A partial line would be a false comparison.
+  if (!unfiltered || unfiltered.truncated || spec.limit != null) return [];
   const e = encoded(spec, unfiltered);
   const series = seriesOf(unfiltered, e);
   const s = series[bars ? 1 : 0];

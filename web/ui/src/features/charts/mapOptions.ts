@@ -11,17 +11,8 @@ import {
   seriesOf,
   withUnit,
 } from './data.ts';
-import { largestSeries } from './lineOption.ts';
 import { outlinesFor, viewOf } from './mapView.ts';
-import {
-  baseOption,
-  type ChartInput,
-  cutNote,
-  legendOption,
-  type Option,
-  tip,
-  tooltipStyle,
-} from './option.ts';
+import { baseOption, type ChartInput, legendOption, type Option, tip, tooltipStyle } from './option.ts';
 import { legendOfPieces, pieces, pointSizes } from './otherOptions.ts';
 
 /** Below the map, where the legend is. */
@@ -79,7 +70,6 @@ export function regionMapOption(input: ChartInput): Option {
   const values = items.map(({ value }) => value);
   return {
     ...baseOption(t),
-    graphic: cutNote(t, items.length, data.rows.length, 'rows are on the map'),
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { name: string; data?: { row?: number } }) => {
@@ -127,9 +117,7 @@ export function pointMapOption(input: ChartInput): Option {
   const places = data.rows.map(place);
   const placed = places.filter((one) => one !== null);
   const groups =
-    value < 0 && e.series >= 0
-      ? largestSeries(data, seriesOf(data, e))
-      : seriesOf(data, { ...e, series: -1, y: [lat] });
+    value < 0 && e.series >= 0 ? seriesOf(data, e) : seriesOf(data, { ...e, series: -1, y: [lat] });
   const colours = colourIndexes(
     groups.map((group) => group.name),
     e.series >= 0,
@@ -140,7 +128,6 @@ export function pointMapOption(input: ChartInput): Option {
   const legend = value >= 0 || groups.length > 1;
   return {
     ...baseOption(t),
-    graphic: cutNote(t, placed.length, data.rows.length, 'rows are on the map'),
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {

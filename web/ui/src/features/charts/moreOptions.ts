@@ -6,7 +6,6 @@ import {
   axisStyle,
   baseOption,
   type ChartInput,
-  cutNote,
   inkOn,
   measureAxis,
   type Option,
@@ -16,7 +15,6 @@ import {
 import { legendOfPieces, pieces } from './otherOptions.ts';
 
 const DAY = 86_400_000;
-const YEARS_MAX = 5;
 const NARROW = 340;
 
 const cursor = ({ spec }: ChartInput) => (spec.crossFilter ? 'pointer' : 'default');
@@ -27,7 +25,7 @@ function items(input: ChartInput) {
   const e = encoded(spec, data);
   return data.rows
     .map((row, i) => ({ name: labelOf(data, row, e.x), value: numberAt(row, e.value), row: i }))
-    .filter((item): item is { name: string; value: number; row: number } => (item.value ?? 0) > 0)
+    .filter((item): item is { name: string; value: number; row: number } => item.value !== null)
     .sort((a, b) => b.value - a.value);
 }
 
@@ -42,8 +40,7 @@ export function calendarOption(input: ChartInput): Option {
     );
   const iso = (time: number) =>
     new Date(Math.floor(time / DAY) * DAY).toISOString().slice(0, '2001-01-01'.length);
-  // The last years, as many as there is room for.
-  const years = [...new Set(days.map((day) => iso(day.time).slice(0, 4)))].sort().slice(-YEARS_MAX);
+  const years = [...new Set(days.map((day) => iso(day.time).slice(0, 4)))].sort();
   const strip = (height - 48) / Math.max(1, years.length);
   const values = days.map((day) => day.value);
   const write = (value: number) => formatted(spec, value, true);
@@ -138,7 +135,7 @@ const NARROW_STEP = 0.35;
 export function funnelOption(input: ChartInput): Option {
   const { spec, tokens: t } = input;
   const steps = items(input);
-  const first = steps[0]?.value ?? 1;
+  const first = steps[0]?.value || 1;
   return {
     ...baseOption(t),
     tooltip: {
@@ -176,15 +173,11 @@ export function funnelOption(input: ChartInput): Option {
   };
 }
 
-/** More areas than this are specks. */
-const AREAS_MAX = 200;
-
 /** Treemap: areas as large as their value, in groups when there is a series column. */
 export function treemapOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
-  const given = items(input);
-  const all = given.slice(0, AREAS_MAX).map((item) => ({
+  const all = items(input).map((item) => ({
     ...item,
     group: e.series < 0 ? item.name : labelOf(data, data.rows[item.row] ?? [], e.series),
   }));
@@ -205,13 +198,12 @@ export function treemapOption(input: ChartInput): Option {
       ...tooltipStyle(t),
       formatter: (p: { name: string; value: number }) => tip(p.name, [withUnit(spec, p.value)]),
     },
-    graphic: cutNote(t, all.length, given.length, 'shown'),
     series: [
       {
         type: 'treemap',
         left: 8,
         right: 8,
-        top: all.length < given.length ? 18 : 4,
+        top: 4,
         bottom: 8,
         roam: false,
         nodeClick: false,
@@ -244,21 +236,17 @@ export function hasCycle(links: { source: string; target: string }[]): boolean {
   return [...next.keys()].some(visit);
 }
 
-const LINKS_MAX = 200;
-
 /** Sankey: streams from x to the first y. Where they lead back, both sides have nodes of their own. */
 export function sankeyOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
   const to = e.y[0] ?? -1;
-  const links = items(input)
-    .slice(0, LINKS_MAX)
-    .map(({ value, row }) => ({
-      source: keyOf(data, data.rows[row] ?? [], e.x),
-      target: keyOf(data, data.rows[row] ?? [], to),
-      value,
-      row,
-    }));
+  const links = items(input).map(({ value, row }) => ({
+    source: keyOf(data, data.rows[row] ?? [], e.x),
+    target: keyOf(data, data.rows[row] ?? [], to),
+    value,
+    row,
+  }));
   const apart = hasCycle(links);
   const side = (places: Place[], mark: string, at: 'source' | 'target') =>
     places

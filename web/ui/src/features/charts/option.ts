@@ -117,20 +117,3 @@ export const legendOption = (t: Tokens) => ({
   pageTextStyle: { color: t['text-3'] },
   pageIconColor: t['text-2'],
 });
-
-const note = (t: Tokens, text: string) => ({
-  type: 'text',
-  z: 10,
-  right: 12,
-  top: 2,
-  silent: true,
-  style: { text, fill: t['text-3'], font: `11px ${FONT}` },
-});
-
-/** Says that not everything is drawn: `60 of 229 shown`. Nothing when it is. */
-export const cutNote = (t: Tokens, shown: number, all: number, what: string) =>
-  shown >= all ? undefined : note(t, `${shown} of ${all} ${what}`);
-
-/** Says that rows fell on the same place, where only the last can be seen. Nothing when none did. */
-export const doubledNote = (t: Tokens, rows: number) =>
-  rows === 0 ? undefined : note(t, `${rows} ${rows === 1 ? 'row' : 'rows'} hidden: not one for each place`);

@@ -15,7 +15,6 @@ import {
   seriesOf,
   withUnit,
 } from './data.ts';
-import { largestSeries } from './lineOption.ts';
 import {
   axisStyle,
   baseOption,
@@ -32,12 +31,11 @@ const PIECES = 6;
 const UNNAMED = '\u00a0';
 /** Room that one piece of the legend takes. */
 const PIECE_PX = 56;
-const SLICES_MAX = 8;
 
 /** Steps of colour over the values, with the words of a legend; where there is little room, only at its ends. */
 export function pieces(values: number[], colours: string[], write: (value: number) => string, brief = false) {
-  const min = Math.min(...values);
-  const max = Math.max(...values);
+  const min = values.reduce((a, b) => Math.min(a, b), Infinity);
+  const max = values.reduce((a, b) => Math.max(a, b), -Infinity);
   const step = niceStep(min, max, PIECES);
   const first = Math.floor(min / step) * step;
   const count = Math.max(1, Math.min(colours.length, Math.ceil((max - first) / step + 1e-9)));
@@ -148,7 +146,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
   const y = e.y[0] ?? -1;
   const time = isTime(data, e.x);
   const sizeOf = pointSizes(data, e.size);
-  const shown = e.series >= 0 ? largestSeries(data, seriesOf(data, e)) : seriesOf(data, { ...e, y: [y] });
+  const shown = seriesOf(data, { ...e, y: [y] });
   const colours = colourIndexes(
     shown.map((s) => s.name),
     e.series >= 0,
@@ -213,27 +211,23 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
   };
 }
 
-interface Slice {
-  name: string;
-  value: number;
-  row: number;
-}
-
-/** The largest slices, the rest as one; shares of percentages do not add up and are left out instead. */
-export function slices(data: ResultData, x: number, y: number, limit: number): Slice[] {
-  const all = data.rows
-    .map((row, i) => ({ name: labelOf(data, row, x), value: numberAt(row, y) ?? 0, row: i }))
-    .sort((a, b) => b.value - a.value);
-  if (all.length <= limit) return all;
-  const rest = all.slice(limit - 1).reduce((sum, slice) => sum + slice.value, 0);
-  return [...all.slice(0, limit - 1), { name: 'Other', value: rest, row: -1 }];
+/** The slices, the largest first and Other last. */
+function slices(data: ResultData, x: number, y: number) {
+  const isOther = (row: unknown[]) => data.other !== undefined && row[x] === data.other;
+  return data.rows
+    .map((row, i) => ({
+      name: labelOf(data, row, x),
+      value: numberAt(row, y) ?? 0,
+      row: isOther(row) ? -1 : i,
+    }))
+    .sort((a, b) => Number(a.row < 0) - Number(b.row < 0) || b.value - a.value);
 }
 
 /** Pie: a ring with names and shares beside it. */
 export function pieOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
-  const list = slices(data, e.x, e.y[0] ?? -1, Math.min(spec.limit ?? SLICES_MAX, SLICES_MAX));
+  const list = slices(data, e.x, e.y[0] ?? -1);
   const colours = colourIndexes(
     list.map((s) => s.name),
     e.series >= 0,
@@ -252,6 +246,7 @@ export function pieOption(input: ChartInput): Option {
         type: 'pie',
         // Nothing has no shares.
         stillShowZeroSum: false,
+        showEmptyCircle: false,
         radius: ['42%', '70%'],
         center: ['50%', '52%'],
         startAngle: 90,

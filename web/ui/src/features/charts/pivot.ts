@@ -1,36 +1,64 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { keyOf, placesOf } from './axis.ts';
-import { encoded, formatted, measureName, numberAt, type ResultData } from './data.ts';
+import { columnAt, encoded, measureName, measureText, type ResultData } from './data.ts';
 
-/** More columns than this cannot be read. */
-const COLUMNS_MAX = 100;
-const ROWS_MAX = 1000;
-
-/** What a pivot table shows: every text, in its place. */
+/** The strings of a pivot table, in their positions. */
 export interface Pivot {
-  corner: string;
+  /** Titles of the row headers. */
+  corners: string[];
   columns: { key: string; label: string }[];
-  rows: { key: string; label: string; cells: string[] }[];
+  rows: { key: string; labels: string[]; cells: string[] }[];
 }
 
-/** A row for each value of `y`, a column for each of `x`. */
-export function pivot(spec: ChartSpec, data: ResultData): Pivot {
-  const e = encoded(spec, data);
-  const y = e.y[0] ?? 0;
-  const columns = placesOf([data], e.x).slice(0, COLUMNS_MAX);
-  const cell = (row: string, column: string) => JSON.stringify([row, column]);
-  const values = new Map(
-    data.rows.map((row) => [cell(keyOf(data, row, y), keyOf(data, row, e.x)), numberAt(row, e.value)]),
+/** The columns whose values name a row. */
+export function pivotHeaders(spec: ChartSpec, data: ResultData): number[] {
+  const { y } = encoded(spec, data);
+  return y.length > 0 ? y : [0];
+}
+
+/** `value`, then `values`. */
+export function pivotMeasures(spec: ChartSpec, data: ResultData): number[] {
+  const more = (spec.encoding?.values ?? []).map((name) => columnAt(data, name)).filter((at) => at >= 0);
+  return [...new Set([encoded(spec, data).value, ...more])];
+}
+
+/** Each combination of row headers, in order, with the indexes of its rows in `data`. */
+export function pivotRows(spec: ChartSpec, data: ResultData) {
+  const headers = pivotHeaders(spec, data).map((at) => {
+    const places = placesOf([data], at);
+    return { at, places, ranks: new Map(places.map((place, rank) => [place.key, rank])) };
+  });
+  const rows = new Map<string, { key: string; ranks: number[]; labels: string[]; members: number[] }>();
+  data.rows.forEach((cells, i) => {
+    const ranks = headers.map((header) => header.ranks.get(keyOf(data, cells, header.at)) ?? 0);
+    const key = ranks.join();
+    const labels = ranks.map((rank, level) => headers[level]?.places[rank]?.label ?? '');
+    if (!rows.has(key)) rows.set(key, { key, ranks, labels, members: [] });
+    rows.get(key)?.members.push(i);
+  });
+  return [...rows.values()].sort(
+    (a, b) => a.ranks.map((rank, level) => rank - (b.ranks[level] ?? 0)).find(Boolean) ?? 0,
   );
-  const rows = placesOf([data], y)
-    .slice(0, ROWS_MAX)
-    .map(({ key, label }) => ({
-      key,
-      label,
-      cells: columns.map((column) => {
-        const value = values.get(cell(key, column.key));
-        return value === undefined ? '' : formatted(spec, value);
-      }),
-    }));
-  return { corner: measureName(data, y), columns, rows };
+}
+
+/** A row for each combination of `y`, a column for each value of `x` and measure. Needs planned rows. */
+export function pivot(spec: ChartSpec, data: ResultData): Pivot {
+  const { x } = encoded(spec, data);
+  const measures = pivotMeasures(spec, data);
+  const places = placesOf([data], x);
+  const columns = places.flatMap(({ key, label }) =>
+    measures.map((at) => ({
+      key: `${at} ${key}`,
+      label: measures.length > 1 ? `${label}: ${measureName(data, at)}` : label,
+    })),
+  );
+  const rows = pivotRows(spec, data).map(({ key, labels, members }) => {
+    const byColumn = new Map(members.map((i) => [keyOf(data, data.rows[i] ?? [], x), data.rows[i]]));
+    const cells = places.flatMap((place) => {
+      const row = byColumn.get(place.key);
+      return measures.map((at) => (row ? measureText(spec, row, at) : ''));
+    });
+    return { key, labels, cells };
+  });
+  return { corners: pivotHeaders(spec, data).map((at) => measureName(data, at)), columns, rows };
 }

@@ -48,7 +48,14 @@ export function QuickChart({ result, onDraw }: QuickChartProps) {
   const spec = useMemo(() => choice && chartOf(choice), [choice]);
   useEffect(() => onDraw(spec), [spec, onDraw]);
   if (!choice || !spec) return <p className="note mut">A chart needs a column of numbers.</p>;
-  const data = { columns: result.columns, rows: result.rows.slice(0, POINTS_MAX) };
+  const rows = result.rows.slice(0, POINTS_MAX);
+  const cut = result.status.stats.truncated;
+  const data = {
+    columns: result.columns,
+    rows,
+    truncated: cut || result.rowCount > rows.length,
+    totalRows: cut ? null : result.rowCount,
+  };
   const names = result.columns.map((c) => c.name);
   const numbers = result.columns.filter((c) => typeKind(c.type) === 'number').map((c) => c.name);
   const select = (label: string, value: string, options: string[], change: (value: string) => void) => (
@@ -73,9 +80,6 @@ export function QuickChart({ result, onDraw }: QuickChartProps) {
           buttonClass="btn ghost small icon"
           items={PICTURES.map((type) => ({ label: type, run: () => void save(type, spec, data) }))}
         />
-        {result.rowCount > POINTS_MAX && (
-          <span className="sm mut">first {POINTS_MAX.toLocaleString('en-GB')} rows</span>
-        )}
       </div>
       <div className="quick-canvas">
         <ChartView spec={spec} data={data} />

@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { loadChartData, loadWorkbook } from '../../api/index.ts';
 import type { ChartData, ChartSpec } from '../../api/types.ts';
+import { rowsToRender } from '../charts/data.ts';
 import { type Choices, choicesFor, isSet } from './urlState.ts';
 
 /** What a page asks its charts for. */
@@ -19,9 +20,6 @@ export interface ChartAnswer {
   /** From asking to having it, as the browser saw it. */
   fetchMillis: number;
 }
-
-/** Rows that a chart can use; a table shows fewer. */
-const ROWS_MAX = 10_000;
 
 /** The key of a chart's data; the same for every page that asks the same. */
 export const chartKey = (slug: string, chart: string, choices: Choices, asOf: string | null) => [
@@ -41,7 +39,7 @@ export function chartQuery(chart: ChartSpec, asked: Asked, refresh: () => boolea
       const started = performance.now();
       const body = {
         filters: choices,
-        rowsMax: ROWS_MAX,
+        rowsMax: rowsToRender(chart),
         ...(asked.asOf && { asOf: asked.asOf }),
         ...(refresh() && { refresh: true }),
       };
@@ -86,7 +84,7 @@ export function useUnfiltered(chart: ChartSpec, asked: Asked): ChartData | undef
     queryKey: [...chartKey(asked.slug, chart.name, none, asked.asOf), asked.refresh],
     queryFn: async ({ signal }): Promise<ChartAnswer> => {
       const started = performance.now();
-      const body = { filters: none, rowsMax: ROWS_MAX, ...(asked.asOf && { asOf: asked.asOf }) };
+      const body = { filters: none, rowsMax: rowsToRender(chart), ...(asked.asOf && { asOf: asked.asOf }) };
       return {
         data: await loadChartData(asked.slug, chart.name, body, signal),
         fetchMillis: performance.now() - started,

@@ -23,7 +23,6 @@ import { Markdown } from '../../ui/Markdown.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
-import { ChartView } from '../charts/ChartView.tsx';
 import { useOpenJob } from '../console/openJob.ts';
 import { progressWords } from '../console/progress.ts';
 import { useSession } from '../session/session.ts';
@@ -34,6 +33,7 @@ import { openOnes, type Thread } from './comments.ts';
 import { dragHandle, dropPlace } from './drag.ts';
 import { cellTitle, textOf } from './notebook.ts';
 import type { Person } from './people.ts';
+import { ResultChart } from './ResultChart.tsx';
 import { type CellResult, cancelCell, isStale, resultOf, useProgress, useResult } from './results.ts';
 import { OpenDraft } from './useDraft.ts';
 
@@ -398,6 +398,7 @@ function AllRows({ result: { status, rows } }: { result: CellResult }) {
 function QueryCell(props: CellProps) {
   const { slug, cell, editable, editing, failure, run, refused, act } = props;
   const query = useResult(slug, cell.name);
+  const asked = useContext(AskedNotebook);
   const later = refused ?? failureOfRun(run, query.data?.status.submittedEpochMillis);
   const error = query.isFetching ? null : (query.error ?? later ?? (query.data ? null : (failure ?? null)));
   return (
@@ -423,9 +424,10 @@ function QueryCell(props: CellProps) {
         </div>
         {query.data && (
           <div className="cell-result">
-            <ChartView
+            <ResultChart
               spec={{ name: cell.name, title: `Result of ${cell.name}`, type: 'Table' }}
-              data={query.data}
+              result={query.data}
+              notebook={asked}
             />
           </div>
         )}
@@ -487,7 +489,7 @@ function ChartCell(props: CellProps) {
       </div>
       <div className={query.data ? 'cell-chart' : ''}>
         {query.data ? (
-          <ChartView spec={{ ...cell.chart, name: cell.name }} data={query.data} />
+          <ResultChart spec={{ ...cell.chart, name: cell.name }} result={query.data} notebook={asked} />
         ) : (
           <p className="note mut">{query.isFetching ? `Running ${source}.` : `Run ${source} to see it.`}</p>
         )}

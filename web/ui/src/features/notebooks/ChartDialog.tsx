@@ -8,7 +8,7 @@ import { ColumnsPanel } from '../builder/ColumnsPanel.tsx';
 import { KindPicker } from '../builder/KindPicker.tsx';
 import { kindOf, lookOf, shapeOf, suggest } from '../builder/kinds.ts';
 import { OptionsPanel } from '../builder/OptionsPanel.tsx';
-import { ChartView } from '../charts/ChartView.tsx';
+import { ResultChart } from './ResultChart.tsx';
 import { runCell, useResult } from './results.ts';
 
 type CellChart = NonNullable<NotebookCell['chart']>;
@@ -98,7 +98,7 @@ export function ChartDialog({
           <OptionsPanel chart={named} columns={columns ?? []} filters={[]} onChange={change} />
         </div>
         <div className="chart-preview">
-          {result.data && <ChartView spec={named} data={result.data} />}
+          {result.data && <ResultChart spec={named} result={result.data} notebook={spec} />}
           {result.isFetching && !result.data && <Loading label={`Running ${chart.query}`} />}
           {result.error && !result.isFetching && <ErrorNote error={result.error} />}
         </div>

@@ -4,14 +4,17 @@ import type { ChartSpec } from '../../api/types.ts';
 import { type Inline, parseMarkdown } from '../../ui/markdown.ts';
 import { polyline } from '../../ui/polyline.ts';
 import tokens from '../../ui/tokens.json';
-import { buildOption } from '../charts/build.ts';
-import { encoded, numberAt, type ResultData } from '../charts/data.ts';
-import { comparison, courseOf, figure, thinned } from '../charts/figure.ts';
+import { buildOption, isDrawn } from '../charts/build.ts';
+import { encoded, measureText, numberAt, type ResultData } from '../charts/data.ts';
+import { caption, courseOf, figure, thinned } from '../charts/figure.ts';
 import '../charts/engine.ts';
 import '../charts/mapEngine.ts';
 import '../charts/moreEngine.ts';
+import { pivotHeaders } from '../charts/pivot.ts';
+import { type ChartPlan, planChart } from '../charts/plan.ts';
+import { noticeLines, noticesHeight, noticesSvg } from './notices.ts';
 import { cut, text, textWidth, wrap } from './svg.ts';
-import { columnsOf, HEAD_PX, ROW_PX, tableSvg } from './table.ts';
+import { columnsOf, columnsThatFit, HEAD_PX, ROW_PX, tableSvg } from './table.ts';
 
 use([SVGRenderer]);
 
@@ -36,9 +39,9 @@ const plain = (svg: string, id: string) =>
     .replace(/<[^>]* stroke-width="0"[^>]*>/g, (tag) => tag.replace(/ stroke(-width)?="[^"]*"/g, ''))
     .replace(/zr\d+-/g, `${id}-`);
 
-function drawnSvg(spec: ChartSpec, data: ResultData, width: number, height: number, id: string) {
+function drawnSvg({ spec, data }: ChartPlan, width: number, height: number, id: string) {
   const option = buildOption({ spec, data, tokens: LIGHT, dark: false, width, height });
-  if (!option) return null;
+  if (!option) return '';
   const drawing = init(null, null, { renderer: 'svg', ssr: true, width, height });
   try {
     drawing.setOption(option);
@@ -48,13 +51,18 @@ function drawnSvg(spec: ChartSpec, data: ResultData, width: number, height: numb
   }
 }
 
-function figureSvg(spec: ChartSpec, data: ResultData, width: number): string {
-  const value = numberAt(data.rows[0] ?? [], encoded(spec, data).value);
-  if (value === null) return text(PADDING, 24, 'null', { size: 20, fill: LIGHT['text-3'] });
-  const { number, unit } = figure(spec, value);
+function figureSvg(plan: ChartPlan, width: number): string {
+  const { spec, data } = plan;
+  const [first = []] = data.rows;
+  const at = encoded(spec, data).value;
+  const value = numberAt(first, at);
+  const { number, unit } =
+    value === null ? { number: measureText(spec, first, at), unit: '' } : figure(spec, value);
   const end = PADDING + textWidth(number, 24, true);
   const line = thinned(courseOf(spec, data));
-  const parts = [text(PADDING, 22, number, { size: 24, bold: true, fill: LIGHT.text })];
+  const parts = [
+    text(PADDING, 22, number, { size: 24, bold: true, fill: value === null ? LIGHT['text-3'] : LIGHT.text }),
+  ];
   if (unit) parts.push(text(end + 4, 22, unit, { size: 13, fill: LIGHT['text-3'] }));
   const free = width - end - (unit ? textWidth(unit, 13) + 4 : 0) - 2 * PADDING;
   if (line.length > 1 && free >= 40) {
@@ -63,20 +71,38 @@ function figureSvg(spec: ChartSpec, data: ResultData, width: number): string {
       `<polyline transform="translate(${(width - PADDING - w).toFixed(1)} 2)" points="${polyline(line, w, 24)}" fill="none" stroke="${LIGHT.cat[0]}" stroke-width="1.4" stroke-linejoin="round"/>`,
     );
   }
-  const words = cut(comparison(spec, data, undefined, value), width - 2 * PADDING, 11);
-  return parts.concat(text(PADDING, 42, words, { size: 11, fill: LIGHT['text-3'] })).join('');
+  const below = wrap(caption(plan), width - 2 * PADDING, 11).map((content, i) =>
+    text(PADDING, 40 + i * 12, content, { size: 11, fill: LIGHT['text-3'] }),
+  );
+  return parts.concat(below).join('');
+}
+
+/** A table or pivot table with the rows and columns that fit above `reserved` pixels. */
+function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: number, reserved: number) {
+  const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX));
+  let plan = planChart(spec, data, { rowsMax });
+  let columns = columnsOf(plan.spec, plan.data);
+  const fit = columnsThatFit(columns, width);
+  if (fit < columns.length && spec.type === 'PivotTable') {
+    plan = planChart(spec, data, { rowsMax, columnsMax: fit - pivotHeaders(spec, data).length });
+    columns = columnsOf(plan.spec, plan.data);
+  } else if (fit < columns.length) {
+    plan.notices.push(`Showing the first ${fit} of ${columns.length} columns.`);
+    columns = columns.slice(0, fit);
+  }
+  return { columns, lines: noticeLines(plan.notices, width) };
 }
 
 function rowsSvg(spec: ChartSpec, data: ResultData, width: number, height: number): string {
-  const columns = columnsOf(spec, data);
-  const all = columns[0]?.cells.length ?? 0;
-  const room = Math.max(0, Math.floor((height - HEAD_PX) / ROW_PX));
-  const shown = all <= room ? all : Math.max(0, room - 1);
-  const more = shown < all ? `${all - shown} more rows in the browser` : '';
-  return (
-    tableSvg(columns, [0, shown], width, LIGHT) +
-    text(10, HEAD_PX + shown * ROW_PX + 16, more, { size: 11, fill: LIGHT['text-3'] })
-  );
+  // Notices take the space of rows, and the loss of these rows may need another notice.
+  let reserved = 0;
+  let table = fittedTable(spec, data, width, height, reserved);
+  while (noticesHeight(table.lines) > reserved) {
+    reserved = noticesHeight(table.lines);
+    table = fittedTable(spec, data, width, height, reserved);
+  }
+  const rows = table.columns[0]?.cells.length ?? 0;
+  return tableSvg(table.columns, [0, rows], width, LIGHT) + noticesSvg(table.lines, height, LIGHT);
 }
 
 const words = (parts: Inline[]): string =>
@@ -130,13 +156,16 @@ const noteSvg = (note: string, width: number, fill: string) =>
 function bodySvg(spec: ChartSpec, answer: Answer, width: number, height: number, id: string): string {
   if (answer.error) return noteSvg(answer.error, width, LIGHT.bad);
   if (answer.rows.length === 0) return noteSvg('The query returned no rows.', width, LIGHT['text-3']);
-  if (spec.type === 'BigNumber') return figureSvg(spec, answer, width);
+  if (spec.type === 'BigNumber') return figureSvg(planChart(spec, answer), width);
+  if (!isDrawn(spec.type)) return rowsSvg(spec, answer, width, height);
   try {
-    const drawn = drawnSvg(spec, answer, width, height, id);
-    return drawn ?? rowsSvg(spec, answer, width, height);
+    const plan = planChart(spec, answer, { width, height });
+    const lines = noticeLines(plan.notices, width);
+    const drawn = drawnSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id);
+    return drawn + noticesSvg(lines, height, LIGHT);
   } catch {
     const said = noteSvg('This chart could not be drawn. These are its rows.', width, LIGHT.warn);
-    return `${said}<g transform="translate(0 26)">${rowsSvg({ ...spec, type: 'Table', columns: [], encoding: {} }, answer, width, height - 26)}</g>`;
+    return `${said}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, answer, width, height - 26)}</g>`;
   }
 }
 
@@ -145,7 +174,10 @@ export function frame(spec: ChartSpec, width: number, height: number, body: stri
   const small = spec.type === 'BigNumber';
   const title = spec.title ?? spec.name;
   const size = small ? 12 : 13;
-  const shown = cut(title, width - 2 * PADDING, size, !small);
+  // The subtitle of a long table holds its notice, which a long title must not push out.
+  const reserved =
+    spec.type === 'Table' && spec.subtitle ? Math.min(textWidth(spec.subtitle) + 9, width / 2) : 0;
+  const shown = cut(title, width - 2 * PADDING - reserved, size, !small);
   const end = PADDING + textWidth(shown, size, !small) + 8;
   const subtitle = small ? '' : cut(spec.subtitle ?? '', Math.max(0, width - PADDING - end), 12);
   return (

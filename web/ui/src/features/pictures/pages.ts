@@ -1,4 +1,5 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
+import { planChart } from '../charts/plan.ts';
 import { layoutOn } from '../dashboards/layout.ts';
 import {
   type Answer,
@@ -133,12 +134,10 @@ function addText(chart: ChartSpec, above: string, column: Column) {
 }
 
 function addTable(chart: ChartSpec, answer: Answer, paged: boolean, column: Column) {
-  const columns = columnsOf(chart, answer);
-  const all = paged ? answer.rows.length : Math.min(answer.rows.length, PICTURE_ROWS);
-  const more =
-    all < answer.rows.length || answer.truncated
-      ? `first ${all.toLocaleString('en-GB')} rows`
-      : (chart.subtitle ?? '');
+  const { data, notices } = planChart(chart, answer, paged ? {} : { rowsMax: PICTURE_ROWS });
+  const columns = columnsOf(chart, data);
+  const all = data.rows.length;
+  const more = [...notices, chart.subtitle ?? ''].join(' ').trim();
   for (let from = 0; from < all; ) {
     const rest = all - from;
     const fits = rowsIn(column.left);

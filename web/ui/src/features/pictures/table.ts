@@ -13,6 +13,8 @@ const BAR_PX = 56;
 /** Rows that decide how wide a column is. */
 const SAMPLE = 200;
 const COLUMN_PX_MIN = 40;
+/** A column of strings may shrink to this width. */
+const TEXT_PX_MIN = 110;
 /** A table of few columns does not spread them over the whole width. */
 const STRETCH_MAX = 3;
 /** A text longer than this is cut, so that it leaves room for other columns. */
@@ -29,9 +31,9 @@ interface Column {
 /** The texts of a table, column by column, as the page shows them. */
 export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
   if (spec.type === 'PivotTable') {
-    const { corner, columns, rows } = pivot(spec, data);
+    const { corners, columns, rows } = pivot(spec, data);
     return [
-      { title: corner, right: false, cells: rows.map((row) => row.label) },
+      ...corners.map((title, i) => ({ title, right: false, cells: rows.map((row) => row.labels[i] ?? '') })),
       ...columns.map(({ label }, i) => ({
         title: label,
         right: true,
@@ -60,15 +62,33 @@ export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
 const longest = (column: Column) =>
   column.cells.slice(0, SAMPLE).reduce((most, cell) => Math.max(most, textWidth(cell)), 0);
 
-/** How wide each column is: as its texts need, and no more together than there is room for. */
+function preferred(column: Column): number {
+  const bar = column.shares ? BAR_PX + PADDING : 0;
+  const own = Math.max(textWidth(column.title, 12, true), longest(column) + bar) + 2 * PADDING;
+  return Math.min(Math.max(Math.ceil(own) + 1, COLUMN_PX_MIN), COLUMN_PX_MAX);
+}
+
+const narrowest = (column: Column) => Math.min(preferred(column), column.right ? Infinity : TEXT_PX_MIN);
+
+/** How wide each column is. If space is short, columns of strings shrink before columns of numbers. */
 function widths(columns: Column[], width: number): number[] {
-  const wanted = columns.map((column) => {
-    const bar = column.shares ? BAR_PX + PADDING : 0;
-    const own = Math.max(textWidth(column.title, 12, true), longest(column) + bar) + 2 * PADDING;
-    return Math.min(Math.max(own, COLUMN_PX_MIN), COLUMN_PX_MAX);
+  const sum = (sizes: number[]) => sizes.reduce((all, one) => all + one, 0);
+  const wanted = columns.map(preferred);
+  if (sum(wanted) <= width) return wanted.map((one) => one * Math.min(width / sum(wanted), STRETCH_MAX));
+  const least = columns.map(narrowest);
+  if (sum(least) >= width) return least.map((one) => (one * width) / sum(least));
+  const share = (width - sum(least)) / (sum(wanted) - sum(least));
+  return least.map((one, i) => one + ((wanted[i] ?? one) - one) * share);
+}
+
+/** How many of the first columns fit into `width`: numbers whole, strings at least with their beginning. */
+export function columnsThatFit(columns: Column[], width: number): number {
+  let used = 0;
+  const beyond = columns.findIndex((column) => {
+    used += narrowest(column);
+    return used > width;
   });
-  const sum = wanted.reduce((all, one) => all + one, 0);
-  return wanted.map((one) => one * Math.min(width / sum, STRETCH_MAX));
+  return beyond < 0 ? columns.length : Math.max(1, beyond);
 }
 
 /** Draws rows `from` to `to` below the heads. */

@@ -20,7 +20,7 @@ public record Encoding(
             "Columns along the vertical axis: one series each. HeatMap: the first names the row."
                 + " Histogram: the first is the count. TimeSeries with several: the first is drawn"
                 + " as bars, the others as lines. BigNumber: the first is the sparkline. PointMap:"
-                + " the first is the latitude.")
+                + " the first is the latitude. PivotTable: each is a row header.")
         List<String> y,
     @JsonPropertyDescription("Column whose values split the rows into series.")
         @Nullable String series,
@@ -37,13 +37,19 @@ public record Encoding(
     @JsonPropertyDescription(
             "Column that the figure is compared with: BigNumber shows it small behind the subtitle"
                 + " (first row), Bar as a dashed line (first row), TimeSeries as a dashed line.")
-        @Nullable String compare) {
+        @Nullable String compare,
+    @Size(max = 20)
+        @JsonPropertyDescription(
+            "Additional measures: a PivotTable shows them beside `value`, other types"
+                + " report them as not shown.")
+        List<String> values) {
 
   public Encoding {
     y = Copies.of(y);
+    values = Copies.of(values);
   }
 
   /** An encoding that says nothing, as of a table that shows every column. */
   public static final Encoding EMPTY =
-      new Encoding(null, List.of(), null, null, null, null, null, null);
+      new Encoding(null, List.of(), null, null, null, null, null, null, List.of());
 }

@@ -16,7 +16,9 @@ public record ValueFormat(
     @Min(0) @Max(10) @JsonPropertyDescription("Digits behind the point; as needed when absent.")
         @Nullable Integer decimals,
     @Size(max = 20)
-        @JsonPropertyDescription("Written behind the value; the currency when `kind` is Money.")
+        @JsonPropertyDescription(
+            "Written behind the value. When `kind` is Money, the currency as an ISO 4217"
+                + " code; no currency sign when absent.")
         @Nullable String unit,
     @Default("false") @JsonPropertyDescription("Write 2.54 M in place of 2,540,000.")
         boolean compact) {

@@ -57,7 +57,10 @@ public record Chart(
     @Default("false") @JsonPropertyDescription("Draw bars from left to right.") boolean horizontal,
     @Min(1)
         @Max(100000)
-        @JsonPropertyDescription("Show at most so many rows; all that were returned when absent.")
+        @JsonPropertyDescription(
+            "Show only the first so many values of `x` (Bar, Line, Area, TimeSeries,"
+                + " HeatMap, PivotTable), slices (Pie) or rows (other types); the chart reports"
+                + " what it omits.")
         @Nullable Integer limit,
     @JsonPropertyDescription(
             "Marks at or beyond it are drawn in the exception colour, along x (Histogram) or y.")

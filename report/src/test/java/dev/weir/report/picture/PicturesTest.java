@@ -183,6 +183,6 @@ class PicturesTest {
   void shouldSayWhatAPictureLeavesOut() {
     assertThat(PICTURES.draw(table(100, false)))
         .singleElement()
-        .satisfies(page -> assertThat(page.svg()).contains("first 50 rows", ">r49</text>"));
+        .satisfies(page -> assertThat(page.svg()).contains("first 50 of ", ">r49</text>"));
   }
 }

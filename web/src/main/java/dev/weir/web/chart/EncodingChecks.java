@@ -55,6 +55,10 @@ public final class EncodingChecks {
     field("encoding.size", encoding.size());
     field("encoding.label", encoding.label());
     field("encoding.compare", encoding.compare());
+    for (int i = 0; i < encoding.values().size(); i++) {
+      field("encoding.values[" + i + "]", encoding.values().get(i));
+      number("encoding.values[" + i + "]", encoding.values().get(i));
+    }
     List<ChartColumn> tableColumns = chart.columns();
     for (int i = 0; i < tableColumns.size(); i++) {
       field("columns[" + i + "].name", tableColumns.get(i).name());

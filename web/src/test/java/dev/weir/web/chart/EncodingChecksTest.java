@@ -21,7 +21,10 @@ class EncodingChecksTest {
 
   @Test
   void shouldFindNothingWrongInARightChart() {
-    assertThat(check(new Encoding("day", List.of("flights"), null, null, null, null, null, null)))
+    assertThat(
+            check(
+                new Encoding(
+                    "day", List.of("flights"), null, null, null, null, null, null, List.of())))
         .isEmpty();
   }
 
@@ -38,7 +41,8 @@ class EncodingChecksTest {
                 "value",
                 "size",
                 "label",
-                "compare"));
+                "compare",
+                List.of("flights", "more")));
 
     // Then
     assertThat(problems)
@@ -51,7 +55,8 @@ class EncodingChecksTest {
             "p.encoding.value",
             "p.encoding.size",
             "p.encoding.label",
-            "p.encoding.compare");
+            "p.encoding.compare",
+            "p.encoding.values[1]");
     assertThat(problems.get(0).hint()).isEqualTo("did you mean \"day\"?");
     assertThat(problems.get(1).hint()).isEqualTo("did you mean \"late_share\"?");
     assertThat(problems.get(3).hint()).isEqualTo("its rows have day, flights, late_share");
@@ -96,7 +101,8 @@ class EncodingChecksTest {
     List<Problem> problems =
         check(
             ChartType.POINT_MAP,
-            new Encoding("day", List.of("flights"), null, null, "late_share", "day", null, null));
+            new Encoding(
+                "day", List.of("flights"), null, null, "late_share", "day", null, null, List.of()));
 
     // Then
     assertThat(problems)

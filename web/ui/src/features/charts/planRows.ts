@@ -1,0 +1,199 @@
+import type { ChartSpec } from '../../api/types.ts';
+import { exact } from '../../ui/format.ts';
+import { type Encoded, encoded, measureName, numberAt, type ResultData } from './data.ts';
+
+/** A row on its way to the renderer. */
+export interface PlanRow {
+  cells: unknown[];
+  /** Index in the query result; -1 for a row that stands for several values, such as Other. */
+  source: number;
+}
+
+/** The space that a chart has. A dimension that is absent sets no limit. */
+export interface Viewport {
+  width?: number;
+  height?: number;
+  /** Rows of a table or pivot table. */
+  rowsMax?: number;
+  /** Value columns of a pivot table. */
+  columnsMax?: number;
+}
+
+/** The working state of `planChart`. A step that removes or changes a row adds a notice. */
+export interface Draft {
+  spec: ChartSpec;
+  data: ResultData;
+  e: Encoded;
+  rows: PlanRow[];
+  notices: string[];
+}
+
+export const draftOf = (spec: ChartSpec, data: ResultData): Draft => ({
+  spec,
+  data,
+  e: encoded(spec, data),
+  rows: data.rows.map((cells, source) => ({ cells, source })),
+  notices: [],
+});
+
+/** The current rows as a result. */
+export const resultOf = (draft: Draft): ResultData => ({
+  ...draft.data,
+  rows: draft.rows.map((row) => row.cells),
+});
+
+export const counted = (count: number, noun: string) => `${exact(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+export const namesOf = (draft: Draft, columns: number[]) =>
+  [...new Set(columns)]
+    .filter((at) => at >= 0)
+    .map((at) => measureName(draft.data, at))
+    .join(', ');
+
+/** Identifies the mark, category or series that a row belongs to. */
+export type KeyOf = (cells: unknown[]) => unknown;
+
+export const byColumns =
+  (...columns: number[]): KeyOf =>
+  (cells) =>
+    JSON.stringify(columns.map((at) => cells[at] ?? null));
+
+export type Group = [PlanRow, ...PlanRow[]];
+
+/** Rows with the same key, in order of first occurrence. */
+export function groupsOf(rows: PlanRow[], keyOf: KeyOf): Group[] {
+  const groups = new Map<unknown, Group>();
+  for (const row of rows) {
+    const key = keyOf(row.cells);
+    const group = groups.get(key);
+    if (group) group.push(row);
+    else groups.set(key, [row]);
+  }
+  return [...groups.values()];
+}
+
+/** Retains the rows of `groups`, in their original order. */
+export function retain(draft: Draft, groups: Group[]) {
+  const retained = new Set(groups.flat());
+  draft.rows = draft.rows.filter((row) => retained.has(row));
+}
+
+/** The sum as in SQL: null when there is no number. */
+export function sumOf(values: (number | null)[]): number | null {
+  const numbers = values.filter((value) => value !== null);
+  return numbers.length === 0 ? null : numbers.reduce((sum, value) => sum + value, 0);
+}
+
+/** One row for a group, with the sum of each measure. */
+export function summed(group: Group, measures: number[]): PlanRow {
+  if (group.length === 1) return group[0];
+  const cells = group[0].cells.map((cell, at) =>
+    measures.includes(at) ? sumOf(group.map((row) => numberAt(row.cells, at))) : cell,
+  );
+  return { cells, source: group[0].source };
+}
+
+/** Removes the rows that a chart cannot render. `reason` completes "3 rows not shown: …". */
+export function omit(draft: Draft, isOmitted: (cells: unknown[]) => boolean, reason: string) {
+  const rest = draft.rows.filter((row) => !isOmitted(row.cells));
+  if (rest.length === draft.rows.length) return;
+  draft.notices.push(`${counted(draft.rows.length - rest.length, 'row')} not shown: ${reason}.`);
+  draft.rows = rest;
+}
+
+/** Removes the rows that lack a number in one of `columns`. */
+export function requireNumbers(draft: Draft, columns: number[]) {
+  for (const at of columns) {
+    const reason = at < 0 ? 'no numeric column' : `${namesOf(draft, [at])} is null or not a number`;
+    omit(draft, (cells) => numberAt(cells, at) === null, reason);
+  }
+}
+
+/** Reports NaN, infinity and strings in measures, which a chart renders like null. */
+export function reportNonNumbers(draft: Draft, measures: number[]) {
+  for (const at of measures) {
+    const count = draft.rows.filter(({ cells }) => cells[at] != null && numberAt(cells, at) === null).length;
+    if (count > 0)
+      draft.notices.push(
+        `${counted(count, 'value')} of ${namesOf(draft, [at])} not shown: not a finite number.`,
+      );
+  }
+}
+
+/** Adds up the rows of one mark. Only for charts that present their values as parts of a sum. */
+export function sumDuplicates(draft: Draft, keyOf: KeyOf, dimensions: number[], measures: number[]) {
+  if (measures.some((at) => dimensions.includes(at))) {
+    // The sum would overwrite the key.
+    refuseDuplicates(draft, keyOf, dimensions, measures);
+    return;
+  }
+  const groups = groupsOf(draft.rows, keyOf);
+  if (groups.length === draft.rows.length) return;
+  draft.notices.push(`Rows with the same ${namesOf(draft, dimensions)} are added up.`);
+  draft.rows = groups.map((group) => summed(group, measures));
+}
+
+/**
+ * Blanks each mark whose rows disagree. Only the query can combine them: a sum is wrong for averages, distinct
+ * counts and the totals of CUBE. The measures of such a mark become the string "2 rows".
+ */
+export function refuseDuplicates(draft: Draft, keyOf: KeyOf, dimensions: number[], measures: number[]) {
+  const groups = groupsOf(draft.rows, keyOf);
+  if (groups.length === draft.rows.length) return;
+  const valuesOf = byColumns(...measures);
+  let conflicting = 0;
+  let repeated = 0;
+  draft.rows = groups.map((group) => {
+    const [{ cells, source }] = group;
+    if (group.length === 1 || group.every((row) => valuesOf(row.cells) === valuesOf(cells))) {
+      repeated += group.length - 1;
+      return group[0];
+    }
+    conflicting += group.length;
+    const blank = (cell: unknown, at: number) =>
+      measures.includes(at) && !dimensions.includes(at) ? counted(group.length, 'row') : cell;
+    return { cells: cells.map(blank), source };
+  });
+  const names = namesOf(draft, dimensions);
+  if (conflicting > 0)
+    draft.notices.push(
+      `${counted(conflicting, 'row')} not shown: different values for the same ${names}. Aggregate them in the query.`,
+    );
+  if (repeated > 0)
+    draft.notices.push(`${counted(repeated, 'row')} not shown: the same ${names} and value as another row.`);
+}
+
+/** The groups with the largest absolute total first. */
+export function bySize(groups: Group[], measure: number): Group[] {
+  const sizeOf = (group: Group) =>
+    group.reduce((sum, row) => sum + Math.abs(numberAt(row.cells, measure) ?? 0), 0);
+  return groups
+    .map((group) => ({ group, size: sizeOf(group) }))
+    .sort((a, b) => b.size - a.size)
+    .map(({ group }) => group);
+}
+
+/** Retains the `max` largest groups. `plural` names them in the notice. */
+export function retainLargest(draft: Draft, keyOf: KeyOf, measure: number, max: number, plural: string) {
+  const groups = groupsOf(draft.rows, keyOf);
+  if (groups.length <= max) return;
+  retain(draft, bySize(groups, measure).slice(0, max));
+  draft.notices.push(`Showing the largest ${exact(max)} of ${exact(groups.length)} ${plural}.`);
+}
+
+/** Renames all but the `max` - 1 largest values of a column to Other. Returns how many, of how many. */
+export function renameToOther(draft: Draft, column: number, measure: number, max: number): string | null {
+  const groups = groupsOf(draft.rows, byColumns(column));
+  if (groups.length <= max || column === measure) return null;
+  const rest = bySize(groups, measure).slice(max - 1);
+  const renamed = new Set(rest.flat());
+  const taken = draft.rows.some((row) => row.cells[column] === 'Other' && !renamed.has(row));
+  const other = taken ? `Other (${rest.length})` : 'Other';
+  draft.data = { ...draft.data, other };
+  draft.rows = draft.rows.map((row) =>
+    renamed.has(row)
+      ? { cells: row.cells.map((cell, at) => (at === column ? other : cell)), source: -1 }
+      : row,
+  );
+  return `${exact(rest.length)} of ${exact(groups.length)}`;
+}

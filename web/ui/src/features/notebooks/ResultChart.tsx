@@ -1,0 +1,57 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { countRows } from '../../api/run.ts';
+import type { ChartSpec, NotebookSpec } from '../../api/types.ts';
+import { ChartView } from '../charts/ChartView.tsx';
+import { useSession } from '../session/session.ts';
+import type { CellResult } from './results.ts';
+
+interface ResultChartProps {
+  spec: ChartSpec;
+  result: CellResult;
+  notebook: NotebookSpec | null | undefined;
+}
+
+/** The values of `$1`, `$2`, … in the query that ran. */
+const parametersOf = ({ values }: CellResult, notebook: NotebookSpec) =>
+  Object.entries(values).map(([name, text]) => {
+    const type = notebook.parameters?.find((parameter) => parameter.name === name)?.type;
+    if (text === null) return null;
+    if (type === 'Boolean') return text === 'true';
+    return type === 'Number' && String(Number(text)) === text ? Number(text) : text;
+  });
+
+/** A chart or table of a cell's result, which has only the first rows of a large query. */
+export function ResultChart({ spec, result, notebook }: ResultChartProps) {
+  const { status } = result;
+  // Another user's query may see other rows, and must not run with this user's privileges unasked.
+  const own = useSession().data?.principal === status.principal;
+  const counted = useQuery({
+    queryKey: ['notebook-row-count', status.id],
+    queryFn: ({ signal }) =>
+      notebook
+        ? countRows(
+            {
+              sql: status.sql,
+              parameters: parametersOf(result, notebook),
+              namespace: notebook.namespace ?? null,
+              cluster: notebook.computeClusterRef?.name ?? null,
+              asOf: new Date(status.submittedEpochMillis).toISOString(),
+            },
+            signal,
+          )
+        : null,
+    enabled: status.stats.truncated && own && Boolean(notebook),
+    staleTime: Infinity,
+  }).data;
+  const data = useMemo(() => {
+    const { truncated, rowsReturned } = result.status.stats;
+    return {
+      columns: result.columns,
+      rows: result.rows,
+      truncated: truncated || rowsReturned > result.rows.length,
+      totalRows: truncated ? (counted ?? null) : rowsReturned,
+    };
+  }, [result, counted]);
+  return <ChartView spec={spec} data={data} />;
+}
