@@ -54,6 +54,10 @@ export const loadChartData = (slug: string, chart: string, body: ChartRequest, s
 /** The rows of a chart as an Excel file. */
 export const loadWorkbook = (slug: string, chart: string, body: ChartRequest) =>
   callForFile('POST /dashboards/{slug}/charts/{chart}/excel', { path: { slug, chart }, body });
+export const loadChartCsv = (slug: string, chart: string, body: ChartRequest) =>
+  callForFile('POST /dashboards/{slug}/charts/{chart}/csv', { path: { slug, chart }, body });
+export const loadDashboardPdf = (slug: string, body: Pick<ChartRequest, 'filters' | 'asOf'>) =>
+  callForFile('POST /dashboards/{slug}/pdf', { path: { slug }, body });
 
 const OPTIONS_MAX = 200;
 export const loadFilterOptions = (slug: string, filter: string, q: string, signal?: AbortSignal) =>

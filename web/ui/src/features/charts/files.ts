@@ -3,7 +3,6 @@ import { SVGRenderer } from 'echarts/renderers';
 import type { ChartSpec } from '../../api/types.ts';
 import { saveFile } from '../../ui/saveFile.ts';
 import { tokensOf } from '../../ui/theme.ts';
-import { delimited } from '../console/export.ts';
 import { noticeLines, noticesHeight, noticesSvg } from '../pictures/notices.ts';
 import { buildOption, loadEngine } from './build.ts';
 import type { ResultData } from './data.ts';
@@ -68,14 +67,13 @@ function pngOf(svg: string): Promise<Blob> {
   });
 }
 
-/** Saves a workbook that the server wrote. */
-export const saveWorkbook = (chart: ChartSpec, file: Blob) =>
-  saveFile(`${fileName(chart.title ?? chart.name)}.xlsx`, file, file.type);
+/** Saves a file of rows that the server wrote. */
+export const saveRows = (type: 'CSV' | 'Excel', chart: ChartSpec, file: Blob) =>
+  saveFile(`${fileName(chart.title ?? chart.name)}.${type === 'CSV' ? 'csv' : 'xlsx'}`, file, file.type);
 
-/** Saves a chart's rows, or its picture. */
-export async function saveChart(type: 'CSV' | 'PNG' | 'SVG', chart: ChartSpec, data: ResultData) {
+/** Saves a chart as an image. */
+export async function saveChart(type: 'PNG' | 'SVG', chart: ChartSpec, data: ResultData) {
   const name = fileName(chart.title ?? chart.name);
-  if (type === 'CSV') saveFile(`${name}.csv`, delimited(data.columns, data.rows, ','), 'text/csv');
-  else if (type === 'SVG') saveFile(`${name}.svg`, await svgOf(chart, data), 'image/svg+xml');
+  if (type === 'SVG') saveFile(`${name}.svg`, await svgOf(chart, data), 'image/svg+xml');
   else saveFile(`${name}.png`, await pngOf(await svgOf(chart, data)), 'image/png');
 }

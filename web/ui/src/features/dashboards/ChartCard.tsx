@@ -9,14 +9,15 @@ import { Menu } from '../../ui/Menu.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { isDrawn } from '../charts/build.ts';
 import { ChartView } from '../charts/ChartView.tsx';
-import { type Asked, askWorkbook, type ChartAnswer, useChartData, useUnfiltered } from './useChartData.ts';
+import { type Asked, type ChartAnswer, loadRowsFile, useChartData, useUnfiltered } from './useChartData.ts';
+import { useDownload } from './useDownload.tsx';
 
 const FILES = ['CSV', 'Excel', 'PNG', 'SVG'] as const;
 
-/** Loaded when somebody asks for a file. The server writes workbooks. */
+/** Loaded when somebody asks for a file. The server writes files of rows, because `data` may be truncated. */
 async function saveAs(type: (typeof FILES)[number], chart: ChartSpec, data: ChartData, asked: Asked) {
   const files = await import('../charts/files.ts');
-  if (type === 'Excel') files.saveWorkbook(chart, await askWorkbook(chart, asked));
+  if (type === 'CSV' || type === 'Excel') files.saveRows(type, chart, await loadRowsFile(type, chart, asked));
   else await files.saveChart(type, chart, data);
 }
 
@@ -53,6 +54,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
   const query = useChartData(chart, asked);
   const unfiltered = useUnfiltered(chart, asked);
   const [asTable, setAsTable] = useState(false);
+  const download = useDownload();
   const [large, setLarge] = useState(false);
   // What was shown last stays when the next answer is a failure, and is marked.
   const last = useRef<ChartAnswer>(undefined);
@@ -113,7 +115,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
                       (type) => ({
                         label: `Download ${type}`,
                         icon: <Download size={14} aria-hidden="true" />,
-                        run: () => void saveAs(type, chart, answer.data, asked),
+                        run: () => download.start(() => saveAs(type, chart, answer.data, asked)),
                       }),
                     ),
                   ]
@@ -143,7 +145,8 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
           onDrawn={tellDrawn}
         />
       </div>
-      <Busy on={query.isFetching && answer !== undefined} />
+      <Busy on={(query.isFetching && answer !== undefined) || download.pending} />
+      {download.failure}
       {large && answer && (
         <Dialog label={title} className="large-chart" onClose={() => setLarge(false)}>
           <div className="card-head">

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
-import { Link, useLocation } from 'wouter';
-import { deleteDashboard } from '../../api/index.ts';
+import { Link, useLocation, useSearchParams } from 'wouter';
+import { deleteDashboard, loadDashboardPdf } from '../../api/index.ts';
 import type { DashboardAnswer } from '../../api/types.ts';
 import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
@@ -18,6 +18,9 @@ import {
   Users,
 } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
+import { saveFile } from '../../ui/saveFile.ts';
+import { choicesFor, readAddress } from './urlState.ts';
+import { useDownload } from './useDownload.tsx';
 
 const YamlDialog = lazy(() => import('../builder/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog })));
 const ShareDialog = lazy(() => import('./ShareDialog.tsx').then((m) => ({ default: m.ShareDialog })));
@@ -31,6 +34,13 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
   const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | 'delete' | null>(null);
   const [, navigate] = useLocation();
   const client = useQueryClient();
+  const [search] = useSearchParams();
+  const download = useDownload();
+  const savePdf = async () => {
+    const { choices, asOf } = readAddress(resource.spec.filters ?? [], search);
+    const file = await loadDashboardPdf(slug, { filters: choicesFor(choices, []), ...(asOf && { asOf }) });
+    saveFile(`${resource.metadata.name}.pdf`, file, file.type);
+  };
   const path = encodeURIComponent(slug);
   const copy = `/new?copy=${path}`;
   const managed = Object.keys(resource.metadata.annotations ?? {}).includes('weir.dev/managed-by');
@@ -99,7 +109,7 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
           {
             label: 'Print or PDF',
             icon: <Printer size={14} aria-hidden="true" />,
-            run: () => window.print(),
+            run: () => download.start(savePdf),
           },
           ...(editable === false
             ? []
@@ -112,6 +122,12 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
               ]),
         ]}
       />
+      {download.pending && (
+        <span className="tag" role="status">
+          Rendering the PDF
+        </span>
+      )}
+      {download.failure}
       {open === 'yaml' && (
         <Suspense fallback={null}>
           <YamlDialog resource={resource} onClose={() => setOpen(null)} />

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
-import { loadChartData, loadWorkbook } from '../../api/index.ts';
+import { loadChartCsv, loadChartData, loadWorkbook } from '../../api/index.ts';
 import type { ChartData, ChartSpec } from '../../api/types.ts';
 import { rowsToRender } from '../charts/data.ts';
 import { type Choices, choicesFor, isSet } from './urlState.ts';
@@ -50,9 +50,9 @@ export function chartQuery(chart: ChartSpec, asked: Asked, refresh: () => boolea
   };
 }
 
-/** All that a chart shows, as an Excel file. */
-export const askWorkbook = (chart: ChartSpec, { slug, choices, asOf }: Asked) =>
-  loadWorkbook(slug, chart.name, {
+/** All rows of a chart's query as a file, including those that the chart omits. */
+export const loadRowsFile = (type: 'CSV' | 'Excel', chart: ChartSpec, { slug, choices, asOf }: Asked) =>
+  (type === 'CSV' ? loadChartCsv : loadWorkbook)(slug, chart.name, {
     filters: choicesFor(choices, chart.ignoreFilters),
     ...(asOf && { asOf }),
   });

@@ -144,6 +144,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(140)
+  void shouldCountTheRowsOfATruncatedChart() throws Exception {
+    TruncatedCharts.verify(admin);
+  }
+
+  @Test
   @Order(40)
   void shouldRenderAThumbnail() throws Exception {
     String path = "/api/v1/dashboards/sales/thumbnail";
