@@ -1,54 +1,30 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { checkDashboard, describeStatement } from '../../api/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { resourceOf } from '../builder/draft.ts';
 import { saveNew, tellStored, warehouseName } from '../builder/save.ts';
 import { readArchive } from './archive.ts';
 import '../builder/editor.css';
-import { type Converted, convert, withoutCharts } from './convert.ts';
+import './superset.css';
+import type { Converted } from './convert.ts';
+import { differenceSections, droppedSettingSections, type ImportReport } from './report.ts';
+import { convertAndValidate } from './validate.ts';
 
-const messageOf = (cause: unknown) => (cause instanceof Error ? cause.message : String(cause));
-
-/** Leaves out what this warehouse cannot answer, with the reason that it gives. */
-async function tried(converted: Converted): Promise<Converted> {
-  const reasons = new Map<string, string>();
-  for (const chart of converted.spec.charts) {
-    if (!chart.sql) continue;
-    try {
-      await describeStatement(chart.sql);
-    } catch (cause) {
-      reasons.set(chart.name, messageOf(cause));
-    }
-  }
-  const rest = withoutCharts(converted, reasons);
-  if (rest.spec.charts.length === 0 || !rest.spec.filters?.length) return rest;
-  // Filters may be about tables that are not here.
-  try {
-    await checkDashboard('import', resourceOf('import', rest.spec));
-    return rest;
-  } catch (cause) {
-    const { filters: _, ...spec } = rest.spec;
-    return { spec, lost: [...rest.lost, `Its filters: ${messageOf(cause)}`] };
-  }
-}
-
-async function read(file: File): Promise<Converted[]> {
+async function read(file: File, signal: AbortSignal): Promise<Converted[]> {
   const archive = readArchive(new Uint8Array(await file.arrayBuffer()));
   const warehouse = await warehouseName();
   const all: Converted[] = [];
-  for (const dashboard of archive.dashboards) all.push(await tried(convert(archive, dashboard, warehouse)));
+  for (const dashboard of archive.dashboards) all.push(await convertAndValidate(archive, dashboard, warehouse, signal));
   return all;
 }
 
-/** Dashboards of a Superset export: what comes over, what does not and why, and a button to keep each. */
+/** The dashboards of a Superset export, each with its import report and a button that saves it. */
 export function SupersetDialog({ file, onClose }: { file: File; onClose: () => void }) {
   const found = useQuery({
     queryKey: ['superset', file.name, file.lastModified, file.size],
-    queryFn: () => read(file),
+    queryFn: ({ signal }) => read(file, signal),
     retry: false,
     gcTime: 0,
   });
@@ -59,7 +35,7 @@ export function SupersetDialog({ file, onClose }: { file: File; onClose: () => v
       </div>
       <div className="import-list">
         {found.error && <ErrorNote error={found.error} />}
-        {found.isPending && <Loading label="Reading the archive and trying its charts" />}
+        {found.isPending && <Loading label="Reading the archive and validating its charts" />}
         {found.data?.map((converted, i) => (
           <OneDashboard key={i} converted={converted} />
         ))}
@@ -73,7 +49,7 @@ export function SupersetDialog({ file, onClose }: { file: File; onClose: () => v
   );
 }
 
-function OneDashboard({ converted: { spec, lost } }: { converted: Converted }) {
+function OneDashboard({ converted: { spec, report } }: { converted: Converted }) {
   const client = useQueryClient();
   const [slug, setSlug] = useState<string | null>(null);
   const save = useMutation({
@@ -83,15 +59,17 @@ function OneDashboard({ converted: { spec, lost } }: { converted: Converted }) {
       setSlug(answer.slug);
     },
   });
-  const charts = spec.charts.length;
+  const count = (status: string) => report.charts.filter((chart) => chart.status === status).length;
+  const counts = [
+    `${report.charts.length} ${report.charts.length === 1 ? 'chart' : 'charts'}: ${count('exact')} translated`,
+    count('changed') > 0 && `${count('changed')} changed`,
+    count('skipped') > 0 && `${count('skipped')} not imported`,
+  ];
   return (
     <section aria-label={spec.title}>
       <div className="row">
         <b className="ell grow">{spec.title}</b>
-        <span className="mut">
-          {charts} {charts === 1 ? 'chart' : 'charts'}
-          {spec.filters?.length ? `, ${spec.filters.length} filters` : ''}
-        </span>
+        <span className="mut">{counts.filter(Boolean).join(', ')}</span>
         {slug ? (
           <Link className="btn" href={`/d/${encodeURIComponent(slug)}`}>
             Open
@@ -100,24 +78,41 @@ function OneDashboard({ converted: { spec, lost } }: { converted: Converted }) {
           <button
             type="button"
             className="btn primary"
-            disabled={charts === 0 || save.isPending}
+            disabled={spec.charts.length === 0 || save.isPending}
             onClick={() => save.mutate()}
           >
-            Take over
+            Import
           </button>
         )}
       </div>
       {save.error && <ErrorNote error={save.error} />}
-      {lost.length > 0 && (
-        <>
-          <p className="t2">Could not be taken over:</p>
-          <ul>
-            {lost.map((line) => (
-              <li key={line}>{line}</li>
-            ))}
-          </ul>
-        </>
-      )}
+      <ReportLists report={report} />
     </section>
+  );
+}
+
+function ReportLists({ report }: { report: ImportReport }) {
+  const list = (title: string, lines: string[]) => (
+    <ul aria-label={title}>
+      {lines.map((line, i) => (
+        <li key={i}>{line}</li>
+      ))}
+    </ul>
+  );
+  return (
+    <>
+      {differenceSections(report).map(({ title, lines }) => (
+        <div key={title}>
+          <p>{title}</p>
+          {list(title, lines)}
+        </div>
+      ))}
+      {droppedSettingSections(report).map(({ title, lines }) => (
+        <details key={title}>
+          <summary>{title}</summary>
+          {list(title, lines)}
+        </details>
+      ))}
+    </>
   );
 }

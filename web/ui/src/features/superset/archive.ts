@@ -11,15 +11,39 @@ export const listOf = (value: unknown): unknown[] =>
 export const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : typeof value === 'number' ? String(value) : '';
 
-/** What an export of Superset holds; charts and datasets by their `uuid`. */
+/** A chart or filter has no translation. The message is the reason, shown to the user. */
+export class UnsupportedError extends Error {}
+
+/** A value that Superset stores either as structured data or as a JSON string. */
+export function parsedJson(value: unknown): unknown {
+  if (typeof value !== 'string' || value === '') return value;
+  try {
+    return JSON.parse(value);
+  } catch {
+    throw new UnsupportedError(`the setting “${value.slice(0, 60)}” is not valid JSON`);
+  }
+}
+
+/** The contents of a Superset export; charts and datasets by their `uuid`. */
 export interface Archive {
   dashboards: Fields[];
   charts: Map<string, Fields>;
   datasets: Map<string, Fields>;
+  /** The SQLAlchemy dialect of each database, such as `postgresql`, by its `uuid`. */
+  dialects: Map<string, string>;
 }
 
 const FILES_MAX = 5000;
 const BYTES_MAX = 50_000_000;
+
+function parseFile(path: string, text: string): Fields {
+  try {
+    return fieldsOf(parse(text));
+  } catch {
+    // The parser's message quotes the line, which may hold a database password.
+    throw new Error(`The file ${path} in the archive is not valid YAML. Export the dashboards again.`);
+  }
+}
 
 /** Reads the zip file that Superset's "Export" makes. */
 export function readArchive(zip: Uint8Array): Archive {
@@ -43,14 +67,16 @@ export function readArchive(zip: Uint8Array): Archive {
         : 'The file is not a zip archive. Choose what “Export” in Superset has saved.',
     );
   }
-  const found: Archive = { dashboards: [], charts: new Map(), datasets: new Map() };
+  const found: Archive = { dashboards: [], charts: new Map(), datasets: new Map(), dialects: new Map() };
   const decoder = new TextDecoder();
   for (const [path, content] of Object.entries(entries)) {
     // export_20260101/charts/Late_flights_12.yaml
-    const kind = /(?:^|\/)(dashboards|charts|datasets)\//.exec(path)?.[1];
+    const kind = /(?:^|\/)(dashboards|charts|datasets|databases)\//.exec(path)?.[1];
     if (!kind) continue;
-    const fields = fieldsOf(parse(decoder.decode(content)));
+    const fields = parseFile(path, decoder.decode(content));
     if (kind === 'dashboards') found.dashboards.push(fields);
+    else if (kind === 'databases')
+      found.dialects.set(textOf(fields.uuid), /^\w*/.exec(textOf(fields.sqlalchemy_uri))?.[0] ?? '');
     else found[kind as 'charts' | 'datasets'].set(textOf(fields.uuid), fields);
   }
   if (found.dashboards.length === 0)

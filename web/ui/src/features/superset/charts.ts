@@ -1,245 +1,120 @@
-import type { ChartSpec, ChartType, NumberFormatSpec } from '../../api/types.ts';
-import { type Fields, fieldsOf, listOf, textOf } from './archive.ts';
-import { NotTakenOver, type Statement, statementOf } from './statement.ts';
+import type { NumberFormatSpec } from '../../api/types.ts';
+import { type Fields, fieldsOf, textOf, UnsupportedError } from './archive.ts';
+import type { Dataset } from './dataset.ts';
+import { boxPlot, histogram } from './distributionCharts.ts';
+import { bubbleChart, calendar, heatMap, partsChart, pointMap, sankey, worldMap } from './groupCharts.ts';
+import { CHART_FILE_KEYS, classifySetting, DATASET_KEYS } from './knownSettings.ts';
+import { bigNumber, seriesChart } from './seriesCharts.ts';
+import { describeSetting, Settings, untranslated } from './settings.ts';
+import { pivotTable, table } from './tableCharts.ts';
+import { type ChartBody, type RowCountProbe, Translation } from './translation.ts';
 
-const ROWS = 1000;
-const GROUPS = 50;
+type Translator = (chart: Translation) => ChartBody;
 
-type Drawn = Omit<ChartSpec, 'name' | 'title'>;
+const line: Translator = (chart) => seriesChart(chart, 'Line');
+const area: Translator = (chart) => seriesChart(chart, 'Area');
+const bar: Translator = (chart) => seriesChart(chart, 'Bar');
+const treemap: Translator = (chart) => partsChart(chart, 'Treemap');
 
-/** Kinds of Superset that run along an axis. */
-const ALONG: Record<string, ChartType> = {
-  echarts_timeseries: 'Line',
-  echarts_timeseries_line: 'Line',
-  echarts_timeseries_smooth: 'Line',
-  echarts_timeseries_step: 'Line',
-  line: 'Line',
-  echarts_area: 'Area',
-  area: 'Area',
-  echarts_timeseries_bar: 'Bar',
-  bar: 'Bar',
-  dist_bar: 'Bar',
-};
-const SIZED: Record<string, ChartType> = {
-  pie: 'Pie',
-  funnel: 'Funnel',
-  treemap_v2: 'Treemap',
-  treemap: 'Treemap',
-};
+/** The translator of each supported `viz_type`. */
+const TRANSLATORS = new Map<string, Translator>(
+  Object.entries({
+    echarts_timeseries: line,
+    echarts_timeseries_line: line,
+    echarts_timeseries_smooth: line,
+    echarts_timeseries_step: line,
+    line,
+    echarts_area: area,
+    area,
+    echarts_timeseries_bar: bar,
+    bar,
+    dist_bar: bar,
+    echarts_timeseries_scatter: (chart: Translation) => seriesChart(chart, 'Scatter'),
+    big_number: bigNumber,
+    big_number_total: bigNumber,
+    pie: (chart: Translation) => partsChart(chart, 'Pie'),
+    funnel: (chart: Translation) => partsChart(chart, 'Funnel'),
+    treemap,
+    treemap_v2: treemap,
+    table,
+    pivot_table_v2: pivotTable,
+    heatmap: heatMap,
+    heatmap_v2: heatMap,
+    sankey,
+    sankey_v2: sankey,
+    bubble: bubbleChart,
+    bubble_v2: bubbleChart,
+    histogram,
+    histogram_v2: histogram,
+    box_plot: boxPlot,
+    world_map: worldMap,
+    deck_scatter: pointMap,
+    cal_heatmap: calendar,
+  }),
+);
 
-/** `.1%` is a percentage with one digit, `$,.2f` money with two. */
-export function formatOf(params: Fields): NumberFormatSpec | undefined {
-  const format = textOf(params.y_axis_format) || textOf(params.number_format);
+/** `.1%` is a percentage with one decimal, `$,.2f` is dollars with two. */
+function formatOf(settings: Settings): NumberFormatSpec | undefined {
+  const key = ['y_axis_format', 'number_format', 'valueFormat'].find((each) => settings.peek(each)) ?? '';
+  const format = textOf(settings.peek(key));
   const digits = /\.(\d)[%f]/.exec(format)?.[1];
   const decimals = digits === undefined ? {} : { decimals: Number(digits) };
-  if (format.endsWith('%')) return { kind: 'Percent', ...decimals };
-  if (format.startsWith('$')) return { kind: 'Money', unit: 'USD', ...decimals };
-  return undefined;
+  const symbol = textOf(fieldsOf(settings.peek('currency_format')).symbol);
+  if (/^[A-Z]{3}$/.test(symbol)) {
+    settings.take('currency_format');
+    return { kind: 'Money', unit: symbol, ...decimals };
+  }
+  if (!format.endsWith('%') && !format.startsWith('$')) return undefined;
+  settings.take(key);
+  return format.endsWith('%') ? { kind: 'Percent', ...decimals } : { kind: 'Money', unit: 'USD', ...decimals };
 }
 
-const isTime = (dataset: Fields, column: unknown) =>
-  listOf(dataset.columns)
-    .map(fieldsOf)
-    .some((one) => textOf(one.column_name) === textOf(column) && one.is_dttm === true);
+/** A translated chart and everything that the translation could not preserve. */
+export interface TranslatedChart {
+  body: ChartBody;
+  /** Reasons why the numbers may differ from Superset's. */
+  changes: string[];
+  /** Differences that leave the numbers as they are. */
+  notes: string[];
+  /** Restrictions to show in the subtitle. */
+  captions: string[];
+  /** Keys of the appearance settings that were dropped. */
+  appearance: string[];
+  /** Keys of the dropped settings that Superset does not use for this chart either. */
+  inactive: string[];
+  probe: RowCountProbe | undefined;
+}
 
-function along(type: ChartType, dataset: Fields, params: Fields): Drawn {
-  const legacy = params.viz_type === 'dist_bar';
-  const x = legacy ? listOf(params.groupby)[0] : (params.x_axis ?? params.granularity_sqla);
-  const series = listOf(legacy ? params.columns : params.groupby)[0];
-  if (!x) throw new NotTakenOver('it names no column for its axis');
-  const metrics = listOf(params.metrics ?? params.metric).slice(0, series ? 1 : undefined);
-  const columns = series ? [x, series] : [x];
-  const time = isTime(dataset, x);
-  const found = statementOf(dataset, params, {
-    columns,
-    metrics,
-    grain: textOf(params.time_grain_sqla),
-    order: time ? '1' : `${columns.length + 1} DESC`,
-    ...(!time && { limit: GROUPS * (series ? 10 : 1) }),
-  });
-  const [first = '', second] = found.columns;
+/**
+ * Translates a chart. Throws `UnsupportedError` with the reason if Weir has no equivalent.
+ *
+ * @param params the chart's settings, with the overrides of dashboard filters
+ * @param fixedFilters ad hoc filters to add to the chart's own
+ */
+export function translateChart(file: Fields, params: Fields, dataset: Dataset, fixedFilters: Fields[]): TranslatedChart {
+  const type = textOf(file.viz_type);
+  const translator = TRANSLATORS.get(type);
+  if (!translator) throw new UnsupportedError(`Weir has no chart type like “${type}”`);
+  const settings = new Settings(params);
+  const chart = new Translation(type, settings, dataset, fixedFilters);
+  const body = translator(chart);
+  const format = body.format ?? formatOf(settings);
+  const remaining = (kind: string) => settings.remaining().filter(([key]) => classifySetting(key) === kind);
+  const unknown = [
+    ...remaining('unknown').map(([key, value]) => describeSetting(key, value)),
+    ...untranslated(dataset.fields, DATASET_KEYS).map((setting) => `the dataset's ${setting}`),
+  ];
   return {
-    type,
-    sql: found.sql,
-    encoding: { x: first, y: found.metrics, ...(second && { series: second }) },
-    ...((params.stack || params.bar_stacked || type === 'Area') && { stacked: true }),
-    ...(params.orientation === 'horizontal' && { horizontal: true }),
+    body: { ...body, ...(format && { format }), ...(chart.rowsMax && { limit: chart.rowsMax }) },
+    changes: [
+      ...chart.changes,
+      ...unknown.map((setting) => `${setting} is not translated`),
+      ...dataset.dialectDifferences,
+    ],
+    notes: [...chart.notes, ...untranslated(file, CHART_FILE_KEYS).map((setting) => `${setting} is not imported`)],
+    captions: chart.captions,
+    appearance: remaining('appearance').map(([key]) => key),
+    inactive: [...chart.inactiveKeys, ...remaining('inactive').map(([key]) => key)],
+    probe: chart.probe,
   };
-}
-
-/** Two groups and a figure. */
-function crossed(type: ChartType, dataset: Fields, params: Fields, x: unknown, y: unknown): Drawn {
-  const metric = listOf(params.metric ?? params.metrics)[0];
-  if (!x || !y || !metric) throw new NotTakenOver('it needs two columns and a metric');
-  const found = statementOf(dataset, params, {
-    columns: [x, y],
-    metrics: [metric],
-    grain: textOf(params.time_grain_sqla),
-    order: '1, 2',
-  });
-  const [a = '', b = ''] = found.columns;
-  return { type, sql: found.sql, encoding: { x: a, y: [b], value: found.metrics[0] ?? '' } };
-}
-
-function sized(type: ChartType, dataset: Fields, params: Fields): Drawn {
-  const groups = listOf(params.groupby).slice(0, type === 'Treemap' ? 2 : 1);
-  const found = statementOf(dataset, params, {
-    columns: groups,
-    metrics: listOf(params.metric ?? params.metrics).slice(0, 1),
-    order: `${groups.length + 1} DESC`,
-    limit: Number(params.row_limit) || GROUPS,
-  });
-  const x = found.columns.at(-1);
-  if (!x) throw new NotTakenOver('it names no column to group by');
-  const series = found.columns.length > 1 ? found.columns[0] : undefined;
-  return { type, sql: found.sql, encoding: { x, value: found.metrics[0] ?? '', ...(series && { series }) } };
-}
-
-function figure(dataset: Fields, params: Fields): Drawn {
-  const x = params.viz_type === 'big_number' ? (params.x_axis ?? params.granularity_sqla) : undefined;
-  const found = statementOf(dataset, params, {
-    columns: listOf(x),
-    metrics: listOf(params.metric),
-    grain: textOf(params.time_grain_sqla) || 'P1D',
-    // The first row is the figure.
-    ...(x !== undefined && { order: '1 DESC' }),
-  });
-  const value = found.metrics[0] ?? '';
-  const [time] = found.columns;
-  return { type: 'BigNumber', sql: found.sql, encoding: { value, ...(time && { x: time, y: [value] }) } };
-}
-
-function table(dataset: Fields, params: Fields): Drawn {
-  const raw = params.query_mode === 'raw' || listOf(params.all_columns).length > 0;
-  const found = statementOf(dataset, params, {
-    columns: listOf(raw ? params.all_columns : params.groupby),
-    metrics: raw ? [] : [...listOf(params.metrics), ...listOf(params.percent_metrics)],
-    ...(!raw && listOf(params.metrics).length > 0 && { order: `${listOf(params.groupby).length + 1} DESC` }),
-    limit: Number(params.row_limit) || ROWS,
-  });
-  return { type: 'Table', sql: found.sql };
-}
-
-function bubbles(dataset: Fields, params: Fields): Drawn {
-  const found = statementOf(dataset, params, {
-    columns: [...new Set([...listOf(params.entity), ...listOf(params.series)])],
-    metrics: [params.x, params.y, ...listOf(params.size)],
-    limit: Number(params.limit) || ROWS,
-  });
-  const [x = '', y = '', size] = found.metrics;
-  const [label, series] = found.columns;
-  return {
-    type: 'Scatter',
-    sql: found.sql,
-    encoding: { x, y: [y], ...(size && { size }), ...(label && { label }), ...(series && { series }) },
-  };
-}
-
-function histogram(dataset: Fields, params: Fields): Drawn {
-  const column = params.column ?? listOf(params.all_columns_x)[0];
-  const rows = statementOf(dataset, params, { columns: listOf(column), metrics: [] });
-  const [name = ''] = rows.columns;
-  const bins = Math.min(Math.max(Number(params.bins ?? params.link_length) || 10, 1), 200);
-  const id = `"${name.replaceAll('"', '""')}"`;
-  return {
-    type: 'Histogram',
-    encoding: { x: name, y: ['number_of_rows'] },
-    sql: [
-      `WITH rows_of_it AS (\n${rows.sql}\n),`,
-      `bins AS (SELECT min(${id}) AS low, greatest((max(${id}) - min(${id})) / ${bins}.0, 1e-9) AS width FROM rows_of_it)`,
-      `SELECT low + least(floor((${id} - low) / width), ${bins - 1}) * width AS ${id}, count(*) AS number_of_rows`,
-      `FROM rows_of_it, bins WHERE ${id} IS NOT NULL GROUP BY 1 ORDER BY 1`,
-    ].join('\n'),
-  };
-}
-
-function map(dataset: Fields, params: Fields): Drawn {
-  const found = statementOf(dataset, params, {
-    columns: listOf(params.entity),
-    metrics: listOf(params.metric),
-    order: '2 DESC',
-  });
-  return {
-    type: 'RegionMap',
-    sql: found.sql,
-    encoding: { x: found.columns[0] ?? '', value: found.metrics[0] ?? '' },
-  };
-}
-
-function points(dataset: Fields, params: Fields): Drawn {
-  const { lonCol, latCol } = fieldsOf(params.spatial);
-  if (!lonCol || !latCol) throw new NotTakenOver('its places are no columns of longitude and latitude');
-  const radius = fieldsOf(params.point_radius_fixed);
-  const found: Statement = statementOf(dataset, params, {
-    columns: [lonCol, latCol],
-    metrics: radius.type === 'metric' ? [radius.value] : ['count'],
-    limit: Number(params.row_limit) || 10 * ROWS,
-  });
-  const [x = '', y = ''] = found.columns;
-  return { type: 'PointMap', sql: found.sql, encoding: { x, y: [y], size: found.metrics[0] ?? '' } };
-}
-
-function calendar(dataset: Fields, params: Fields): Drawn {
-  const found = statementOf(dataset, params, {
-    columns: listOf(params.granularity_sqla),
-    metrics: listOf(params.metrics).slice(0, 1),
-    grain: 'P1D',
-    order: '1',
-  });
-  return {
-    type: 'Calendar',
-    sql: found.sql,
-    encoding: { x: found.columns[0] ?? '', value: found.metrics[0] ?? '' },
-  };
-}
-
-/** A chart of Superset as one of ours. Throws `NotTakenOver` with the reason when there is none like it. */
-export function chartOf(chart: Fields, dataset: Fields): Drawn {
-  const kind = textOf(chart.viz_type);
-  const params: Fields = { ...fieldsOf(chart.params), viz_type: kind };
-  const line = ALONG[kind];
-  const area = SIZED[kind];
-  const format = formatOf(params);
-  const drawn = (): Drawn => {
-    if (line) return along(line, dataset, params);
-    if (area) return sized(area, dataset, params);
-    switch (kind) {
-      case 'big_number':
-      case 'big_number_total':
-        return figure(dataset, params);
-      case 'table':
-        return table(dataset, params);
-      case 'pivot_table_v2':
-        return crossed(
-          'PivotTable',
-          dataset,
-          params,
-          listOf(params.groupbyColumns)[0],
-          listOf(params.groupbyRows)[0],
-        );
-      case 'heatmap_v2':
-        return crossed('HeatMap', dataset, params, params.x_axis, listOf(params.groupby)[0]);
-      case 'heatmap':
-        return crossed('HeatMap', dataset, params, params.all_columns_x, params.all_columns_y);
-      case 'sankey_v2':
-        return crossed('Sankey', dataset, params, params.source, params.target);
-      case 'sankey':
-        return crossed('Sankey', dataset, params, listOf(params.groupby)[0], listOf(params.groupby)[1]);
-      case 'bubble':
-      case 'bubble_v2':
-        return bubbles(dataset, params);
-      case 'histogram':
-      case 'histogram_v2':
-        return histogram(dataset, params);
-      case 'world_map':
-        return map(dataset, params);
-      case 'deck_scatter':
-        return points(dataset, params);
-      case 'cal_heatmap':
-        return calendar(dataset, params);
-      default:
-        throw new NotTakenOver(`Weir has no chart like “${kind}”`);
-    }
-  };
-  return { ...drawn(), ...(format && { format }) };
 }

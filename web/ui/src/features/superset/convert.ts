@@ -1,199 +1,212 @@
-import type { ChartSpec, DashboardSpec, FilterSpec, LayoutItem } from '../../api/types.ts';
+import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { freeName, nameFrom } from '../builder/draft.ts';
-import { type Archive, type Fields, fieldsOf, listOf, textOf } from './archive.ts';
-import { chartOf } from './charts.ts';
-import { NotTakenOver, tableOf } from './statement.ts';
+import { type Archive, type Fields, fieldsOf, listOf, parsedJson, textOf, UnsupportedError } from './archive.ts';
+import { type TranslatedChart, translateChart } from './charts.ts';
+import { withLegacyRange } from './conditions.ts';
+import { Dataset } from './dataset.ts';
+import { type FilteredChart, translateFilters } from './filters.ts';
+import { DASHBOARD_KEYS } from './knownSettings.ts';
+import { GRID_COLUMNS, Layout, type Tile } from './layout.ts';
+import { type ChartReport, type ImportReport, reportMarkdown } from './report.ts';
+import { isSet, untranslated } from './settings.ts';
+import type { RowCountProbe } from './translation.ts';
 
-/** A dashboard of an archive as one of ours, and what was lost on the way, one line each. */
+/** A Superset dashboard as a Weir dashboard, with the report of the differences. */
 export interface Converted {
   spec: DashboardSpec;
-  lost: string[];
+  report: ImportReport;
+  /** By chart name. */
+  probes: Map<string, RowCountProbe>;
 }
 
-const COLUMNS = 12;
-/** Superset counts heights in 8 pixels; a row here is 20 with its gap of 12. */
-const rowsOf = (height: number) => Math.max(4, Math.round((height * 8 + 12) / 20));
+/** What the server found out about an earlier conversion of the same dashboard. Names are stable between conversions. */
+export interface Findings {
+  /** Reasons by chart name. */
+  rejectedCharts: Map<string, string>;
+  /** Reasons by filter name. */
+  rejectedFilters: Map<string, string>;
+  /** Names of the charts that have more rows than their probe's limit. */
+  overLimit: Set<string>;
+}
+
+export const noFindings = (): Findings => ({
+  rejectedCharts: new Map(),
+  rejectedFilters: new Map(),
+  overLimit: new Set(),
+});
+
+const CHARTS_MAX = 100;
 const TITLE_MAX = 200;
 const TEXT_MAX = 10_000;
+const REFRESH_SECONDS_MAX = 86_400;
+/** Dashboard settings that filter or regroup charts. */
+const QUERY_SETTINGS = ['default_filters', 'chart_customization_config'];
+
+const shortened = (text: string, max: number) =>
+  text.length > max ? `${text.slice(0, max - 1).replace(/[\ud800-\udbff]$/, '')}…` : text;
+
+interface NamedTile {
+  tile: Tile;
+  name: string;
+  title: string;
+  /** The chart's file, for a tile of type CHART. */
+  file: Fields | undefined;
+}
+
+function nameTiles(archive: Archive, tiles: Tile[]): NamedTile[] {
+  const names: string[] = [];
+  return tiles.map((tile) => {
+    const { uuid, sliceNameOverride, sliceName } = tile.meta;
+    const file = archive.charts.get(textOf(uuid));
+    const title = textOf(sliceNameOverride) || textOf(file?.slice_name) || textOf(sliceName);
+    const name = freeName(nameFrom(title, tile.type === 'CHART' ? 'chart' : 'text'), names);
+    names.push(name);
+    return { tile, name, title, file };
+  });
+}
+
+function prepare(archive: Archive, { tile, file }: NamedTile): FilteredChart {
+  if (!file) throw new UnsupportedError('it is not in the archive');
+  const fields = archive.datasets.get(textOf(file.dataset_uuid));
+  if (!fields) throw new UnsupportedError('its dataset is not in the archive');
+  return {
+    tile,
+    dataset: new Dataset(fields, archive.dialects.get(textOf(fields.database_uuid)) ?? ''),
+    params: withLegacyRange(fieldsOf(parsedJson(file.params))),
+    fixedFilters: [],
+    ignoreFilters: [],
+    captions: [],
+    changes: [],
+  };
+}
+
+/** The chart's spec. A changed chart has the mark in its title, which every rendering of a chart shows. */
+function chartSpec({ name, title }: NamedTile, chart: FilteredChart, translated: TranslatedChart, changes: string[]) {
+  const captions = [...translated.captions, ...chart.captions];
+  if (changes.length > 0) captions.unshift(`Differs from Superset: ${changes.join('; ')}`);
+  return {
+    ...translated.body,
+    name,
+    title: shortened(changes.length > 0 ? `[Changed] ${title}` : title, TITLE_MAX),
+    ...(captions.length > 0 && { subtitle: shortened(captions.join(' · '), TITLE_MAX) }),
+    ...(chart.ignoreFilters.length > 0 && { ignoreFilters: chart.ignoreFilters }),
+  };
+}
 
 class Converter {
-  readonly lost: string[] = [];
-  readonly charts: ChartSpec[] = [];
-  readonly layout: LayoutItem[] = [];
-  private readonly datasets = new Set<Fields>();
+  readonly specs = new Map<NamedTile, ChartSpec>();
+  readonly reports = new Map<NamedTile, ChartReport>();
+  readonly probes = new Map<string, RowCountProbe>();
+  readonly notes: string[] = [];
 
-  constructor(
-    private readonly archive: Archive,
-    private readonly position: Fields,
-  ) {}
+  constructor(private readonly findings: Findings) {}
 
-  private node = (id: unknown) => fieldsOf(this.position[textOf(id)]);
-
-  private add(chart: Omit<ChartSpec, 'name'>, tab: string): string {
-    const name = freeName(
-      nameFrom(chart.title ?? '', chart.type === 'Text' ? 'text' : 'chart'),
-      this.charts.map((one) => one.name),
-    );
-    this.charts.push({ ...chart, name, ...(tab && { tab }) });
-    return name;
-  }
-
-  /** The name that the chart of a node has here; null when it was lost. */
-  private take(node: Fields, tab: string): string | null {
-    const meta = fieldsOf(node.meta);
-    if (node.type === 'MARKDOWN' || node.type === 'HEADER') {
-      const text = node.type === 'HEADER' ? `## ${textOf(meta.text)}` : textOf(meta.code);
-      return text.trim() ? this.add({ type: 'Text', text: text.slice(0, TEXT_MAX) }, tab) : null;
-    }
-    const chart = this.archive.charts.get(textOf(meta.uuid));
-    const title = (
-      textOf(meta.sliceNameOverride) ||
-      textOf(meta.sliceName) ||
-      textOf(chart?.slice_name)
-    ).slice(0, TITLE_MAX);
+  /** Runs a step of a chart's translation, and records the chart as not imported if it is unsupported. */
+  attempt<T>(named: NamedTile, step: () => T): T | undefined {
     try {
-      const dataset = this.archive.datasets.get(textOf(chart?.dataset_uuid));
-      if (!chart) throw new NotTakenOver('it is not in the archive');
-      if (!dataset) throw new NotTakenOver('its dataset is not in the archive');
-      const drawn = chartOf(chart, dataset);
-      this.datasets.add(dataset);
-      return this.add({ ...drawn, title }, tab);
+      const rejection = this.findings.rejectedCharts.get(named.name);
+      if (rejection !== undefined) throw new UnsupportedError(rejection);
+      return step();
     } catch (cause) {
-      if (!(cause instanceof NotTakenOver)) throw cause;
-      this.lost.push(`Chart “${title}”: ${cause.message}`);
-      return null;
+      if (!(cause instanceof UnsupportedError)) throw cause;
+      const empty = { notes: [], appearance: [], inactive: [] };
+      this.reports.set(named, { title: named.title, status: 'skipped', reasons: [cause.message], ...empty });
+      return undefined;
     }
   }
 
-  /** Puts a node and all in it below one another or side by side; the rows that it takes. */
-  place(node: Fields, x: number, y: number, width: number, tab: string): number {
-    const children = listOf(node.children).map(this.node);
-    const meta = fieldsOf(node.meta);
-    switch (node.type) {
-      case 'CHART':
-      case 'MARKDOWN':
-      case 'HEADER': {
-        const chart = this.take(node, tab);
-        if (chart === null) return 0;
-        const h = node.type === 'HEADER' ? 4 : rowsOf(Number(meta.height) || 50);
-        this.layout.push({ chart, x, y, w: Math.min(width, COLUMNS - x), h });
-        return h;
-      }
-      case 'ROW': {
-        let at = x;
-        let height = 0;
-        for (const child of children) {
-          const own = Math.min(Number(fieldsOf(child.meta).width) || 4, COLUMNS);
-          if (at + own > COLUMNS) at = x;
-          height = Math.max(height, this.place(child, at, y, own, tab));
-          at += own;
-        }
-        return height;
-      }
-      case 'DIVIDER':
-        return 0;
-      default: {
-        // A grid, a column, or tabs inside of a tab, which follow one another here.
-        let height = 0;
-        for (const child of children) height += this.place(child, x, y + height, width, tab);
-        return height;
-      }
-    }
+  /** One slot stays free for the import notes. */
+  private get isFull(): boolean {
+    return this.specs.size >= CHARTS_MAX - 1;
   }
 
-  filters(metadata: Fields): FilterSpec[] {
-    const filters: FilterSpec[] = [];
-    for (const given of listOf(metadata.native_filter_configuration).map(fieldsOf)) {
-      if (given.type === 'DIVIDER') continue;
-      const title = textOf(given.name);
-      const filter = this.filter(given);
-      if (filter) {
-        const name = freeName(
-          nameFrom(title, 'filter'),
-          filters.map((one) => one.name),
-        );
-        filters.push({ ...filter, name, title });
-      } else this.lost.push(`Filter “${title}”: it is about no column of a table`);
-    }
-    return filters;
+  addChart(named: NamedTile, chart: FilteredChart): void {
+    if (this.isFull) throw new UnsupportedError(`a dashboard has at most ${CHARTS_MAX} charts and texts`);
+    const translated = translateChart(named.file ?? {}, chart.params, chart.dataset, chart.fixedFilters);
+    const { probe, notes, appearance, inactive } = translated;
+    const reasons = [...translated.changes, ...chart.changes];
+    if (probe) this.probes.set(named.name, probe);
+    if (probe && this.findings.overLimit.has(named.name)) reasons.push(probe.change);
+    this.specs.set(named, chartSpec(named, chart, translated, reasons));
+    const status = reasons.length > 0 ? 'changed' : 'exact';
+    this.reports.set(named, { title: named.title, status, reasons, notes, appearance, inactive });
   }
 
-  private filter(given: Fields): Omit<FilterSpec, 'name'> | null {
-    const kind = textOf(given.filterType);
-    if (kind === 'filter_time') {
-      const targets = [...this.datasets].flatMap((dataset) => {
-        const table = tableOf(dataset);
-        const column = textOf(dataset.main_dttm_col);
-        return table && column ? [{ table: table.replaceAll('"', ''), column }] : [];
-      });
-      return targets.length > 0 ? { type: 'DateRange', targets } : null;
+  addText(named: NamedTile): void {
+    const { type, meta } = named.tile;
+    const text = type === 'HEADER' ? `## ${textOf(meta.text)}` : textOf(meta.code);
+    if (type !== 'HEADER' && type !== 'MARKDOWN') this.notes.push(`A component of type ${type} is not imported`);
+    else if (this.isFull) this.notes.push(`A text is not imported: a dashboard has at most ${CHARTS_MAX} charts and texts`);
+    else if (text.trim()) {
+      if (text.length > TEXT_MAX) this.notes.push('A text is cut at 10,000 characters');
+      this.specs.set(named, { name: named.name, type: 'Text', text: shortened(text, TEXT_MAX) });
     }
-    const type = { filter_select: 'Values', filter_range: 'Range' }[kind] as FilterSpec['type'] | undefined;
-    const targets = listOf(given.targets).flatMap((one) => {
-      const target = fieldsOf(one);
-      const dataset = this.archive.datasets.get(textOf(target.datasetUuid));
-      const table = dataset && tableOf(dataset);
-      const column = textOf(fieldsOf(target.column).name);
-      return table && column ? [{ table: table.replaceAll('"', ''), column }] : [];
-    });
-    if (!type || targets.length === 0) return null;
-    const values = listOf(fieldsOf(fieldsOf(given.defaultDataMask).filterState).value).map(textOf);
-    return { type, targets, ...(type === 'Values' && values.length > 0 && { default: { values } }) };
   }
 }
 
-/** One dashboard of an archive. */
-export function convert(archive: Archive, dashboard: Fields, warehouse: string): Converted {
-  const position = fieldsOf(dashboard.position);
+/** Appends a text with the report below the first tab, so that it remains available after the import. */
+function withImportNotes(spec: DashboardSpec, report: ImportReport): DashboardSpec {
+  const text = reportMarkdown(report);
+  if (!text || spec.charts.length === 0) return spec;
+  const name = freeName(
+    'import-notes',
+    spec.charts.map((chart) => chart.name),
+  );
+  const tab = spec.tabs?.[0]?.name;
+  const above = new Set(spec.charts.filter((chart) => chart.tab === tab).map((chart) => chart.name));
+  const layout = spec.layout ?? [];
+  const y = Math.max(0, ...layout.filter((item) => above.has(item.chart)).map((item) => item.y + item.h));
+  const h = Math.min(24, 3 + Math.ceil(text.split('\n').length * 1.1));
+  return {
+    ...spec,
+    charts: [...spec.charts, { name, type: 'Text', text: shortened(text, TEXT_MAX), ...(tab && { tab }) }],
+    layout: [...layout, { chart: name, x: 0, y, w: GRID_COLUMNS, h }],
+  };
+}
+
+/** Converts one dashboard of an archive. */
+export function convert(archive: Archive, dashboard: Fields, warehouse: string, findings = noFindings()): Converted {
   const metadata = fieldsOf(dashboard.metadata);
-  const converter = new Converter(archive, position);
-  const root = fieldsOf(position.ROOT_ID);
-  const top = listOf(root.children).map((id) => fieldsOf(position[textOf(id)]));
-  const tabs: { name: string; title: string }[] = [];
-  for (const node of top) {
-    if (node.type !== 'TABS') {
-      converter.place(node, 0, 0, COLUMNS, '');
-      continue;
-    }
-    for (const tab of listOf(node.children).map((id) => fieldsOf(position[textOf(id)]))) {
-      const title = textOf(fieldsOf(tab.meta).text) || `Tab ${tabs.length + 1}`;
-      const name = freeName(
-        nameFrom(title, 'tab'),
-        tabs.map((one) => one.name),
-      );
-      tabs.push({ name, title });
-      converter.place(tab, 0, 0, COLUMNS, name);
-    }
+  const layout = new Layout(fieldsOf(dashboard.position));
+  const tiles = nameTiles(archive, layout.tiles);
+  const converter = new Converter(findings);
+  const prepared = new Map<NamedTile, FilteredChart>();
+  for (const named of tiles.filter(({ tile }) => tile.type === 'CHART')) {
+    const chart = converter.attempt(named, () => prepare(archive, named));
+    if (chart) prepared.set(named, chart);
   }
-  const filters = converter.filters(metadata);
-  if (textOf(dashboard.css).trim()) converter.lost.push('Its CSS');
-  const seconds = Number(metadata.refresh_frequency) || 0;
-  return {
-    lost: converter.lost,
-    spec: {
-      warehouseRef: { name: warehouse },
-      title: textOf(dashboard.dashboard_title).slice(0, TITLE_MAX) || 'From Superset',
-      ...(textOf(dashboard.description) && { description: textOf(dashboard.description).slice(0, TEXT_MAX) }),
-      ...(seconds > 0 && { refresh: { everySeconds: seconds } }),
-      charts: converter.charts,
-      layout: converter.layout,
-      ...(filters.length > 0 && { filters }),
-      ...(tabs.length > 0 && { tabs }),
-    },
+  const configuration = listOf(metadata.native_filter_configuration).map(fieldsOf);
+  const { filters, notes } = translateFilters(configuration, [...prepared.values()], findings.rejectedFilters);
+  const dashboardChanges = QUERY_SETTINGS.filter((key) => isSet(metadata[key])).map(
+    (key) => `the dashboard's ${key} is not translated`,
+  );
+  for (const named of tiles) {
+    const chart = prepared.get(named);
+    chart?.changes.push(...dashboardChanges);
+    if (chart) converter.attempt(named, () => converter.addChart(named, chart));
+    else if (named.tile.type !== 'CHART') converter.addText(named);
+  }
+  const report = {
+    charts: tiles.flatMap((named) => converter.reports.get(named) ?? []),
+    notes: [
+      ...notes,
+      ...layout.notes,
+      ...converter.notes,
+      ...untranslated({ ...dashboard, ...metadata }, DASHBOARD_KEYS).map((setting) => `Dashboard: ${setting} is not imported`),
+    ],
   };
-}
-
-/** Without the charts of these names, whose statements do not run here. */
-export function withoutCharts({ spec, lost }: Converted, reasons: Map<string, string>): Converted {
-  const words = spec.charts
-    .filter((chart) => reasons.has(chart.name))
-    .map((chart) => `Chart “${chart.title ?? chart.name}”: ${reasons.get(chart.name)}`);
-  return {
-    lost: [...lost, ...words],
-    spec: {
-      ...spec,
-      charts: spec.charts.filter((chart) => !reasons.has(chart.name)),
-      layout: (spec.layout ?? []).filter((item) => !reasons.has(item.chart)),
-    },
+  const seconds = Math.min(Math.trunc(Number(metadata.refresh_frequency)) || 0, REFRESH_SECONDS_MAX);
+  const description = shortened(textOf(dashboard.description), TEXT_MAX);
+  const imported = [...converter.specs];
+  const spec = {
+    warehouseRef: { name: warehouse },
+    title: shortened(textOf(dashboard.dashboard_title), TITLE_MAX) || 'From Superset',
+    ...(description && { description }),
+    ...(seconds > 0 && { refresh: { everySeconds: seconds } }),
+    charts: imported.map(([{ tile }, chart]) => ({ ...chart, ...(tile.tab && { tab: tile.tab }) })),
+    layout: layout.place(new Map(imported.map(([{ tile, name }]) => [tile.id, name]))),
+    ...(filters.length > 0 && { filters }),
+    ...(layout.tabs.length > 0 && { tabs: layout.tabs }),
   };
+  return { spec: withImportNotes(spec, report), report, probes: converter.probes };
 }
