@@ -2,6 +2,7 @@ import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { dateTime, exact, formatCell } from '../../ui/format.ts';
 import { freeName, nameFrom } from '../builder/draft.ts';
 import type { ResultData } from '../charts/data.ts';
+import { JupyterSession, type Magic, parseMagic } from './jupyterSession.ts';
 import { CELLS_MAX, cellTitle, LETTERS_MAX, type Parameter, settled, textOf, withText } from './notebook.ts';
 import type { CellResult } from './results.ts';
 
@@ -46,6 +47,7 @@ export function toMarkdown(spec: NotebookSpec, resultOf: ResultOf): string {
 
 interface JupyterCell {
   cell_type?: string;
+  execution_count?: number | null;
   source?: string | string[];
   metadata?: { weir?: Partial<NotebookCell>; vscode?: { languageId?: string }; language?: string };
 }
@@ -94,29 +96,30 @@ export function toJupyter(spec: NotebookSpec, resultOf: ResultOf): string {
   return `${JSON.stringify(file, null, 1)}\n`;
 }
 
-/** What a `%%sql` may have behind it in its line: a connection, options, or `name <<` for the result. */
-const MAGIC = /^\s*%%sql\b[^\S\n]*(?:([A-Za-z_]\w*)[^\S\n]*<<)?([^\n]*)\n?/;
-const STATEMENT = /^\s*(select|with|from|insert|create|update|delete|show|describe|explain|values|pivot)\b/i;
-
-/** The statement of a code cell, and the name that its result has; null for code of another language. */
-function statementOf(source: string, isSql: boolean): { sql: string; name: string } | null {
-  const magic = MAGIC.exec(source);
-  if (magic) {
-    const [whole, given, rest = ''] = magic;
-    const saved = /--save\s+(\w+)/.exec(rest)?.[1];
-    const sql = (STATEMENT.test(rest) ? `${rest}\n` : '') + source.slice(whole.length);
-    return { sql, name: given ?? saved ?? '' };
-  }
-  const line = /^\s*%sql\s+(.+)$/.exec(source.trim());
-  if (line) return { sql: line[1] ?? '', name: '' };
-  return isSql ? { sql: source, name: '' } : null;
+/** The statement of a magic with its templates and saved names resolved; null, with a note, if that is impossible. */
+function translate(session: JupyterSession, magic: Magic): { expanded: string; sql: string } | null {
+  if (!magic.unsupported && magic.sql.trim() === '' && magic.notes.length > 0) return null;
+  const expanded = magic.unsupported ? null : session.expand(magic.sql, magic.notes);
+  const sql = expanded === null ? null : session.resolve(expanded, magic.name);
+  if (expanded !== null && sql !== null) return { expanded, sql };
+  const reason =
+    expanded === null ? 'a template needs Python to evaluate' : 'it reads a statement that is not translated';
+  magic.notes.push(
+    `imported as text: ${magic.unsupported ? `the option \`${magic.unsupported}\` is not supported` : reason}`,
+  );
+  return null;
 }
 
 /**
  * The cells of a Jupyter file. Statements become query cells, code of other languages text. Outputs are not read:
- * what scripts they have never gets anywhere.
+ * what scripts they have never gets anywhere. A first cell lists everything that is not translated.
+ *
+ * @param tables names of the warehouse's tables, which take precedence over cells of the same name
  */
-export function fromJupyter(text: string): Pick<NotebookSpec, 'cells' | 'parameters'> & { title?: string } {
+export function fromJupyter(
+  text: string,
+  tables: string[] = [],
+): Pick<NotebookSpec, 'cells' | 'parameters'> & { title?: string } {
   let file: JupyterFile;
   try {
     file = JSON.parse(text) as JupyterFile;
@@ -136,20 +139,39 @@ export function fromJupyter(text: string): Pick<NotebookSpec, 'cells' | 'paramet
   const { kernelspec, language_info, weir, title } = file.metadata ?? {};
   const sqlKernel = [kernelspec?.language, language_info?.name].some((name) => name?.toLowerCase() === 'sql');
   const cells: NotebookCell[] = [];
+  const session = new JupyterSession();
+  const notes: string[] = [];
+  const counts = file.cells.flatMap((cell) => cell.execution_count ?? []);
+  if (counts.some((count, i) => count < (counts[i - 1] ?? 0)))
+    notes.push('The cells last ran in another order; names and variables are resolved from top to bottom');
+  const tableNames = tables.map((table) => table.toLowerCase().replaceAll('_', '-'));
   file.cells.forEach(({ cell_type, source = '', metadata }, i) => {
     const whole = Array.isArray(source) ? source.join('') : String(source);
     const marked = [metadata?.vscode?.languageId, metadata?.language].includes('sql');
-    const query = cell_type === 'code' ? statementOf(whole, sqlKernel || marked) : null;
     const own = metadata?.weir;
-    const name = freeName(
-      nameFrom(String(own?.name ?? query?.name ?? ''), query ? 'query' : 'text'),
-      cells.map((cell) => cell.name),
-    );
+    const magic = cell_type === 'code' ? parseMagic(whole) : null;
+    const plain = cell_type === 'code' && (sqlKernel || marked) ? { sql: whole, expanded: whole } : null;
+    // A cell that Weir exported already refers to other cells by their names.
+    const exported =
+      magic && own?.name && !session.hasVariables ? { sql: magic.sql, expanded: magic.sql } : null;
+    const query = exported ?? (magic ? translate(session, magic) : plain);
+    const name = freeName(nameFrom(String(own?.name ?? magic?.name ?? ''), query ? 'query' : 'text'), [
+      ...cells.map((cell) => cell.name),
+      ...(magic?.name ? tableNames : []),
+    ]);
+    if (magic?.name) session.save(magic.name, query ? name : null, query?.expanded ?? '');
+    if (cell_type === 'code' && !magic && !query && whole.trim()) {
+      session.runPython(whole);
+      notes.push(`Cell ${i + 1} (\`${name}\`): Python code is imported as text and does not run`);
+    }
+    notes.push(...[...new Set(magic?.notes)].map((note) => `Cell ${i + 1} (\`${name}\`): ${note}`));
     if (own?.type === 'Chart' && cells.some((cell) => cell.sql && cell.name === own.chart?.query)) {
       cells.push({ name, type: 'Chart', chart: own.chart });
       return;
     }
-    const said = query?.sql ?? (cell_type === 'code' ? fenced('python', whole) : whole);
+    const said =
+      query?.sql ??
+      (cell_type === 'code' ? fenced('python', whole.replace(/(:\/\/[^\s:/@]*:)\S+@/g, '$1***@')) : whole);
     if (said.length > LETTERS_MAX) {
       throw new Error(
         `Cell ${i + 1} has ${exact(said.length)} characters; a cell holds ${exact(LETTERS_MAX)}. Make it shorter first.`,
@@ -158,7 +180,23 @@ export function fromJupyter(text: string): Pick<NotebookSpec, 'cells' | 'paramet
     cells.push(withText({ name, type: query ? 'Query' : 'Text' }, said));
   });
   if (cells.length === 0) throw new Error('The notebook has no cells.');
-  const parameters = Array.isArray(weir?.parameters) ? weir.parameters : [];
+  const stored = Array.isArray(weir?.parameters) ? weir.parameters : [];
+  const parameters = [
+    ...stored.filter(({ name }) => !session.parameters.some((each) => each.name === name)),
+    ...session.parameters,
+  ];
+  if (notes.length > 0) {
+    if (cells.length === CELLS_MAX)
+      throw new Error(
+        `The import notes need one more cell than the limit of ${exact(CELLS_MAX)}. Remove a cell first.`,
+      );
+    const list = `### Import from Jupyter\n\n${notes.map((note) => `- ${note}`).join('\n')}`;
+    const name = freeName(
+      'import-notes',
+      cells.map((cell) => cell.name),
+    );
+    cells.unshift({ name, type: 'Text', text: list.slice(0, LETTERS_MAX) });
+  }
   return {
     cells: settled(cells),
     ...(parameters.length > 0 && { parameters }),

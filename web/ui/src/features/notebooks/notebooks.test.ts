@@ -202,6 +202,10 @@ describe('files', () => {
     ];
     const made = fromJupyter(JSON.stringify({ nbformat: 4, cells }));
     expect(made.cells).toEqual([
+      text(
+        'import-notes',
+        '### Import from Jupyter\n\n- Cell 4 (`text-2`): Python code is imported as text and does not run',
+      ),
       text('text', '# Hi\nthere'),
       query('late', 'SELECT 1'),
       query('query', 'SELECT 2'),

@@ -1,5 +1,5 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { listNotebooks, saveNotebook } from '../../api/index.ts';
+import { listNotebooks, loadCatalog, saveNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookSpec } from '../../api/types.ts';
 import { nameFrom } from '../builder/draft.ts';
 import { storeNew, warehouseName } from '../builder/save.ts';
@@ -42,5 +42,7 @@ export async function storeNotebookFile(client: QueryClient, file: File): Promis
   }
   const { fromJupyter } = await import('./exchange.ts');
   const title = file.name.replace(/\.ipynb$/i, '').slice(0, 200);
-  return saveNewNotebook(client, { ...(await emptyNotebook(title)), ...fromJupyter(text) });
+  const { namespaces } = await loadCatalog();
+  const tables = namespaces.find(({ name }) => name === 'default')?.tables.map(({ name }) => name);
+  return saveNewNotebook(client, { ...(await emptyNotebook(title)), ...fromJupyter(text, tables) });
 }

@@ -16,7 +16,8 @@ async function read(file: File, signal: AbortSignal): Promise<Converted[]> {
   const archive = readArchive(new Uint8Array(await file.arrayBuffer()));
   const warehouse = await warehouseName();
   const all: Converted[] = [];
-  for (const dashboard of archive.dashboards) all.push(await convertAndValidate(archive, dashboard, warehouse, signal));
+  for (const dashboard of archive.dashboards)
+    all.push(await convertAndValidate(archive, dashboard, warehouse, signal));
   return all;
 }
 

@@ -66,7 +66,9 @@ function formatOf(settings: Settings): NumberFormatSpec | undefined {
   }
   if (!format.endsWith('%') && !format.startsWith('$')) return undefined;
   settings.take(key);
-  return format.endsWith('%') ? { kind: 'Percent', ...decimals } : { kind: 'Money', unit: 'USD', ...decimals };
+  return format.endsWith('%')
+    ? { kind: 'Percent', ...decimals }
+    : { kind: 'Money', unit: 'USD', ...decimals };
 }
 
 /** A translated chart and everything that the translation could not preserve. */
@@ -91,7 +93,12 @@ export interface TranslatedChart {
  * @param params the chart's settings, with the overrides of dashboard filters
  * @param fixedFilters ad hoc filters to add to the chart's own
  */
-export function translateChart(file: Fields, params: Fields, dataset: Dataset, fixedFilters: Fields[]): TranslatedChart {
+export function translateChart(
+  file: Fields,
+  params: Fields,
+  dataset: Dataset,
+  fixedFilters: Fields[],
+): TranslatedChart {
   const type = textOf(file.viz_type);
   const translator = TRANSLATORS.get(type);
   if (!translator) throw new UnsupportedError(`Weir has no chart type like “${type}”`);
@@ -111,7 +118,10 @@ export function translateChart(file: Fields, params: Fields, dataset: Dataset, f
       ...unknown.map((setting) => `${setting} is not translated`),
       ...dataset.dialectDifferences,
     ],
-    notes: [...chart.notes, ...untranslated(file, CHART_FILE_KEYS).map((setting) => `${setting} is not imported`)],
+    notes: [
+      ...chart.notes,
+      ...untranslated(file, CHART_FILE_KEYS).map((setting) => `${setting} is not imported`),
+    ],
     captions: chart.captions,
     appearance: remaining('appearance').map(([key]) => key),
     inactive: [...chart.inactiveKeys, ...remaining('inactive').map(([key]) => key)],

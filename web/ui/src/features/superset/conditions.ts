@@ -3,7 +3,14 @@ import { type ColumnKind, type Dataset, stringLiteral } from './dataset.ts';
 import { describeSetting, type Settings } from './settings.ts';
 import { rangeConditions } from './timeRange.ts';
 
-const COMPARISONS: Record<string, string> = { '==': '=', '!=': '<>', '>': '>', '<': '<', '>=': '>=', '<=': '<=' };
+const COMPARISONS: Record<string, string> = {
+  '==': '=',
+  '!=': '<>',
+  '>': '>',
+  '<': '<',
+  '>=': '>=',
+  '<=': '<=',
+};
 const NO_FILTER = 'No filter';
 
 export const isNullValue = (value: unknown) => value === null || value === undefined || value === '<NULL>';
@@ -12,7 +19,8 @@ function literal(value: unknown, kind: ColumnKind): string {
   if (typeof value === 'number' && kind === 'time') return `epoch_ms(${Math.round(value)})`;
   const text = value === '<empty string>' ? '' : String(value);
   // A quoted '2.5' would be rounded to the type of an integer column.
-  const numeric = /^-?\d+(\.\d+)?$/.test(text) && (kind === 'number' || (kind === 'other' && text.includes('.')));
+  const numeric =
+    /^-?\d+(\.\d+)?$/.test(text) && (kind === 'number' || (kind === 'other' && text.includes('.')));
   const scalar = typeof value === 'number' || typeof value === 'boolean';
   return numeric || (scalar && kind !== 'text') ? text : stringLiteral(text);
 }
@@ -37,7 +45,8 @@ function simpleCondition(dataset: Dataset, sql: string, { subject, operator, com
   if (kind === 'text') dataset.noteStringComparison(/\bLIKE/.test(name));
   if (name === 'IN' || name === 'NOT IN') return membership(sql, values, kind, name === 'NOT IN');
   const [value] = values;
-  if (isNullValue(value) && (name === '==' || name === '!=')) return membership(sql, [null], kind, name === '!=');
+  if (isNullValue(value) && (name === '==' || name === '!='))
+    return membership(sql, [null], kind, name === '!=');
   if (!isNullValue(value) && COMPARISONS[name]) return `${sql} ${COMPARISONS[name]} ${literal(value, kind)}`;
   if (!isNullValue(value) && /^(NOT )?I?LIKE$/.test(name))
     return `${kind === 'text' ? sql : `CAST(${sql} AS VARCHAR)`} ${name} ${literal(value, 'text')}`;
@@ -71,7 +80,10 @@ export function timeFiltersOf(dataset: Dataset, settings: Settings): TimeFilters
   const granularity = textOf(settings.take('granularity_sqla'));
   const axis = settings.peek('x_axis');
   const chartRange = granularity || temporal.length > 0 ? textOf(settings.take('time_range')) : '';
-  let ranges = temporal.map(({ subject, comparator }) => ({ column: subject, range: chartRange || textOf(comparator) }));
+  let ranges = temporal.map(({ subject, comparator }) => ({
+    column: subject,
+    range: chartRange || textOf(comparator),
+  }));
   let others = filters.filter((filter) => !temporal.includes(filter));
   if (granularity) {
     const main = textOf(dataset.fields.main_dttm_col);
@@ -80,8 +92,12 @@ export function timeFiltersOf(dataset: Dataset, settings: Settings): TimeFilters
     const replaced = dataset.isTemporal(axis)
       ? axis
       : (ranges.find((each) => each.column === granularity) ?? ranges[0])?.column;
-    const columns = dataset.fields.always_filter_main_dttm && main && main !== column ? [column, main] : [column];
-    ranges = [...columns.map((each) => ({ column: each, range })), ...ranges.filter((each) => each.column !== replaced)];
+    const columns =
+      dataset.fields.always_filter_main_dttm && main && main !== column ? [column, main] : [column];
+    ranges = [
+      ...columns.map((each) => ({ column: each, range })),
+      ...ranges.filter((each) => each.column !== replaced),
+    ];
     if (replaced) others = others.filter((filter) => filter.subject !== replaced);
   }
   const overridden = temporal.filter(
@@ -107,7 +123,8 @@ export function conditionsOf(dataset: Dataset, settings: Settings, fixed: Fields
   const having: string[] = [];
   const changes: string[] = [];
   const notes = overridden.map(
-    ({ comparator }) => `the time filter “${comparator}” is overridden by the chart's time range, as in Superset`,
+    ({ comparator }) =>
+      `the time filter “${comparator}” is overridden by the chart's time range, as in Superset`,
   );
   const unapplied = textOf(settings.take('time_range'));
   if (ranges.length === 0 && !/^(No filter| : |)$/.test(unapplied))
@@ -123,7 +140,9 @@ export function conditionsOf(dataset: Dataset, settings: Settings, fixed: Fields
       const condition = simpleCondition(dataset, dataset.column(filter.subject).sql, filter);
       (filter.clause === 'HAVING' ? having : where).push(condition);
       if (name && !dataset.findColumn(name))
-        changes.push(`the filter on “${name}” is applied; Superset skips it because the dataset lacks that column`);
+        changes.push(
+          `the filter on “${name}” is applied; Superset skips it because the dataset lacks that column`,
+        );
     }
   }
   return { where: [...new Set(where)], having, changes, notes };

@@ -1,6 +1,14 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { freeName, nameFrom } from '../builder/draft.ts';
-import { type Archive, type Fields, fieldsOf, listOf, parsedJson, textOf, UnsupportedError } from './archive.ts';
+import {
+  type Archive,
+  type Fields,
+  fieldsOf,
+  listOf,
+  parsedJson,
+  textOf,
+  UnsupportedError,
+} from './archive.ts';
 import { type TranslatedChart, translateChart } from './charts.ts';
 import { withLegacyRange } from './conditions.ts';
 import { Dataset } from './dataset.ts';
@@ -81,7 +89,12 @@ function prepare(archive: Archive, { tile, file }: NamedTile): FilteredChart {
 }
 
 /** The chart's spec. A changed chart has the mark in its title, which every rendering of a chart shows. */
-function chartSpec({ name, title }: NamedTile, chart: FilteredChart, translated: TranslatedChart, changes: string[]) {
+function chartSpec(
+  { name, title }: NamedTile,
+  chart: FilteredChart,
+  translated: TranslatedChart,
+  changes: string[],
+) {
   const captions = [...translated.captions, ...chart.captions];
   if (changes.length > 0) captions.unshift(`Differs from Superset: ${changes.join('; ')}`);
   return {
@@ -135,8 +148,10 @@ class Converter {
   addText(named: NamedTile): void {
     const { type, meta } = named.tile;
     const text = type === 'HEADER' ? `## ${textOf(meta.text)}` : textOf(meta.code);
-    if (type !== 'HEADER' && type !== 'MARKDOWN') this.notes.push(`A component of type ${type} is not imported`);
-    else if (this.isFull) this.notes.push(`A text is not imported: a dashboard has at most ${CHARTS_MAX} charts and texts`);
+    if (type !== 'HEADER' && type !== 'MARKDOWN')
+      this.notes.push(`A component of type ${type} is not imported`);
+    else if (this.isFull)
+      this.notes.push(`A text is not imported: a dashboard has at most ${CHARTS_MAX} charts and texts`);
     else if (text.trim()) {
       if (text.length > TEXT_MAX) this.notes.push('A text is cut at 10,000 characters');
       this.specs.set(named, { name: named.name, type: 'Text', text: shortened(text, TEXT_MAX) });
@@ -165,7 +180,12 @@ function withImportNotes(spec: DashboardSpec, report: ImportReport): DashboardSp
 }
 
 /** Converts one dashboard of an archive. */
-export function convert(archive: Archive, dashboard: Fields, warehouse: string, findings = noFindings()): Converted {
+export function convert(
+  archive: Archive,
+  dashboard: Fields,
+  warehouse: string,
+  findings = noFindings(),
+): Converted {
   const metadata = fieldsOf(dashboard.metadata);
   const layout = new Layout(fieldsOf(dashboard.position));
   const tiles = nameTiles(archive, layout.tiles);
@@ -176,7 +196,11 @@ export function convert(archive: Archive, dashboard: Fields, warehouse: string, 
     if (chart) prepared.set(named, chart);
   }
   const configuration = listOf(metadata.native_filter_configuration).map(fieldsOf);
-  const { filters, notes } = translateFilters(configuration, [...prepared.values()], findings.rejectedFilters);
+  const { filters, notes } = translateFilters(
+    configuration,
+    [...prepared.values()],
+    findings.rejectedFilters,
+  );
   const dashboardChanges = QUERY_SETTINGS.filter((key) => isSet(metadata[key])).map(
     (key) => `the dashboard's ${key} is not translated`,
   );
@@ -192,7 +216,9 @@ export function convert(archive: Archive, dashboard: Fields, warehouse: string, 
       ...notes,
       ...layout.notes,
       ...converter.notes,
-      ...untranslated({ ...dashboard, ...metadata }, DASHBOARD_KEYS).map((setting) => `Dashboard: ${setting} is not imported`),
+      ...untranslated({ ...dashboard, ...metadata }, DASHBOARD_KEYS).map(
+        (setting) => `Dashboard: ${setting} is not imported`,
+      ),
     ],
   };
   const seconds = Math.min(Math.trunc(Number(metadata.refresh_frequency)) || 0, REFRESH_SECONDS_MAX);

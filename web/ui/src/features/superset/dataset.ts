@@ -51,9 +51,13 @@ export class Dataset {
     const sql = textOf(value).trim().replace(/;\s*$/, '');
     if (/\{[{%]/.test(sql)) throw new UnsupportedError('it has a Jinja template in its SQL');
     const pieces = sqlPieces(sql);
-    const divides = pieces.some(({ kind, text }) => kind === '' && !text.startsWith('"') && text.includes('/'));
+    const divides = pieces.some(
+      ({ kind, text }) => kind === '' && !text.startsWith('"') && text.includes('/'),
+    );
     if (divides && INTEGER_DIVISION.test(this.dialect))
-      this.dialectDifferences.add(`its SQL divides: ${this.dialect} truncates a quotient of integers, Weir does not`);
+      this.dialectDifferences.add(
+        `its SQL divides: ${this.dialect} truncates a quotient of integers, Weir does not`,
+      );
     if (pieces.some(({ kind }) => kind === 's')) this.noteStringComparison(/\blike\b/i.test(sql));
     return pieces.at(-1)?.kind === 'co' ? `${sql}\n` : sql;
   }
@@ -61,7 +65,9 @@ export class Dataset {
   /** Records that the chart compares strings, which the source database may do case-insensitively. */
   noteStringComparison(withLike: boolean): void {
     if (CASE_INSENSITIVE.test(this.dialect) || (withLike && this.dialect === 'sqlite'))
-      this.dialectDifferences.add(`it compares strings: ${this.dialect} ignores case by default, Weir does not`);
+      this.dialectDifferences.add(
+        `it compares strings: ${this.dialect} ignores case by default, Weir does not`,
+      );
   }
 
   findColumn(name: string): Fields | undefined {
@@ -105,7 +111,9 @@ export class Dataset {
     const { sqlExpression, label, column_name } = fieldsOf(column);
     const expression = textOf(sqlExpression);
     if (expression) {
-      const sql = this.findColumn(expression) ? this.column(expression).sql : `(${this.customSql(expression)})`;
+      const sql = this.findColumn(expression)
+        ? this.column(expression).sql
+        : `(${this.customSql(expression)})`;
       return { name: textOf(label) || expression, sql };
     }
     const name = textOf(column) || textOf(column_name);
@@ -143,7 +151,10 @@ export class Dataset {
     const argument = this.column(fieldsOf(column).column_name);
     return {
       name: textOf(label) || `${aggregation.toUpperCase()}(${argument.name})`,
-      sql: aggregation === 'count_distinct' ? `count(DISTINCT ${argument.sql})` : `${aggregation}(${argument.sql})`,
+      sql:
+        aggregation === 'count_distinct'
+          ? `count(DISTINCT ${argument.sql})`
+          : `${aggregation}(${argument.sql})`,
     };
   }
 }

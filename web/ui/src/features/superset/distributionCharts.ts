@@ -12,8 +12,10 @@ export function histogram(chart: Translation): ChartBody {
   const [column, ...others] = chart.list(chart.type === 'histogram' ? 'all_columns_x' : 'column');
   if (others.length > 0) chart.changes.push(`only the first of its ${others.length + 1} columns is shown`);
   const legacyBins = settings.take('link_length');
-  const bins = Math.trunc(Number(settings.take('bins') ?? (legacyBins && chart.legacy('link_length')))) || BINS_DEFAULT;
-  if (bins < 1 || bins > BINS_MAX) throw new UnsupportedError(`it has ${bins} bins; the limit is ${BINS_MAX}`);
+  const bins =
+    Math.trunc(Number(settings.take('bins') ?? (legacyBins && chart.legacy('link_length')))) || BINS_DEFAULT;
+  if (bins < 1 || bins > BINS_MAX)
+    throw new UnsupportedError(`it has ${bins} bins; the limit is ${BINS_MAX}`);
   const measured = dataset.column(column);
   const groups = chart.groups('groupby');
   const label = groups.length > 0 ? combinedLabel(groups) : undefined;
@@ -50,7 +52,8 @@ export function histogram(chart: Translation): ChartBody {
     ? { name: 'share_of_rows', sql: 'frequency / sum(frequency) OVER ()' }
     : { name: 'number_of_rows', sql: 'frequency' };
   const series = label ? [{ name: label.name, sql: 'label' }] : [];
-  if (label) chart.notes.push('it is a bar chart with the start of each bin on its axis, because it has series');
+  if (label)
+    chart.notes.push('it is a bar chart with the start of each bin on its axis, because it has series');
   return {
     type: label || normalized ? 'Bar' : 'Histogram',
     sql: accumulated.select([{ name: measured.name, sql: 'bin_start' }, ...series, y], 'ORDER BY 1, 2').sql,

@@ -50,7 +50,8 @@ function isInScope(filter: Fields, { id, meta, ancestors }: Tile): boolean {
 function defaultConditions(filter: Fields, column: string): Fields[] {
   const { extraFormData, filterState } = fieldsOf(filter.defaultDataMask);
   const stored = listOf(fieldsOf(extraFormData).filters).map(fieldsOf);
-  if (stored.length > 0) return stored.map(({ op, val }) => ({ subject: column, operator: op, comparator: val }));
+  if (stored.length > 0)
+    return stored.map(({ op, val }) => ({ subject: column, operator: op, comparator: val }));
   const { value, excludeFilterValues = true } = fieldsOf(filterState);
   const values = listOf(value);
   if (filter.filterType === 'filter_range')
@@ -58,7 +59,9 @@ function defaultConditions(filter: Fields, column: string): Fields[] {
       .map((operator, i) => ({ subject: column, operator, comparator: values[i] }))
       .filter(({ comparator }) => !isNullValue(comparator));
   const inverse = fieldsOf(filter.controlValues).inverseSelection && excludeFilterValues;
-  return values.length > 0 ? [{ subject: column, operator: inverse ? 'NOT IN' : 'IN', comparator: values }] : [];
+  return values.length > 0
+    ? [{ subject: column, operator: inverse ? 'NOT IN' : 'IN', comparator: values }]
+    : [];
 }
 
 function valuesControl(filter: Fields, conditions: Fields[], temporal: boolean): Restriction['control'] {
@@ -72,7 +75,10 @@ function valuesControl(filter: Fields, conditions: Fields[], temporal: boolean):
   if (values.some(isNullValue)) return 'the default of a Weir filter cannot include NULL';
   const text = (value: unknown) => {
     if (temporal && typeof value === 'number')
-      return new Date(value).toISOString().replace('T', ' ').replace(/( 00:00:00)?\.000Z$|Z$/, '');
+      return new Date(value)
+        .toISOString()
+        .replace('T', ' ')
+        .replace(/( 00:00:00)?\.000Z$|Z$/, '');
     return value === '<empty string>' ? '' : String(value);
   };
   return { type: 'Values', default: { values: values.map(text) } };
@@ -81,7 +87,8 @@ function valuesControl(filter: Fields, conditions: Fields[], temporal: boolean):
 function rangeControl(conditions: Fields[]): Restriction['control'] {
   const bounds: { min?: string; max?: string } = {};
   for (const { operator, comparator } of conditions) {
-    if (operator !== '>=' && operator !== '<=' && operator !== '==') return 'its default is not an inclusive range';
+    if (operator !== '>=' && operator !== '<=' && operator !== '==')
+      return 'its default is not an inclusive range';
     if (operator !== '<=') bounds.min = textOf(comparator);
     if (operator !== '>=') bounds.max = textOf(comparator);
   }
@@ -96,21 +103,26 @@ function columnRestriction(filter: Fields, charts: FilteredChart[]): Restriction
   const describe = ({ operator, comparator }: Fields) =>
     `${column} ${textOf(operator).toLowerCase()} ${listOf(comparator).map(String).join(', ')}`;
   return {
-    control: filter.filterType === 'filter_range' ? rangeControl(conditions) : valuesControl(filter, conditions, temporal),
+    control:
+      filter.filterType === 'filter_range'
+        ? rangeControl(conditions)
+        : valuesControl(filter, conditions, temporal),
     summary: conditions.map(describe).join(' and '),
     columnsOf: ({ dataset }) => (dataset.findColumn(column) ? [column] : []),
     fix: (chart) => chart.fixedFilters.push(...conditions),
   };
 }
 
-const timeRangesOf = ({ dataset, params }: FilteredChart) => timeFiltersOf(dataset, new Settings(params)).ranges;
+const timeRangesOf = ({ dataset, params }: FilteredChart) =>
+  timeFiltersOf(dataset, new Settings(params)).ranges;
 
 /** Superset replaces a chart's own time range with the filter's; a chart without a time column is not affected. */
 function timeRestriction(filter: Fields): Restriction {
   const { extraFormData, filterState } = fieldsOf(filter.defaultDataMask);
   const given = textOf(fieldsOf(extraFormData).time_range) || textOf(fieldsOf(filterState).value);
   const range = given === NO_FILTER ? '' : given;
-  let control: Restriction['control'] = 'its default is not a range of whole days that a Weir filter can express';
+  let control: Restriction['control'] =
+    'its default is not a range of whole days that a Weir filter can express';
   try {
     const days = rangeAsDays(range);
     if (days) control = { type: 'DateRange', ...(isSet(days) && { default: days }) };
@@ -193,9 +205,13 @@ function replaceOwnRange(chart: FilteredChart, title: string, hasDefault: boolea
 /** Marks the charts in scope for the parts of a default that no translation covers. */
 function markUntranslatedDefault(filter: Fields, title: string, charts: FilteredChart[]): void {
   const extra = fieldsOf(fieldsOf(filter.defaultDataMask).extraFormData);
-  const known = { filter_time: 'time_range', filter_timegrain: 'time_grain_sqla', filter_timecolumn: 'granularity_sqla', filter_select: 'filters', filter_range: 'filters' }[
-    textOf(filter.filterType)
-  ];
+  const known = {
+    filter_time: 'time_range',
+    filter_timegrain: 'time_grain_sqla',
+    filter_timecolumn: 'granularity_sqla',
+    filter_select: 'filters',
+    filter_range: 'filters',
+  }[textOf(filter.filterType)];
   const changes = untranslated(extra, new Set([known ?? ''])).map(
     (setting) => `the default ${setting} of the filter “${title}” is not translated`,
   );
@@ -228,9 +244,14 @@ export function translateFilters(
     const inScope = charts.filter(({ tile }) => isInScope(filter, tile));
     const restriction = restrictionOf(filter, inScope);
     const affected = inScope.filter((chart) => restriction.columnsOf(chart).length > 0);
-    const full = filters.length === FILTERS_MAX ? `a dashboard has at most ${FILTERS_MAX} filters` : undefined;
+    const full =
+      filters.length === FILTERS_MAX ? `a dashboard has at most ${FILTERS_MAX} filters` : undefined;
     const control = rejected.get(name) ?? full ?? restriction.control;
-    const { targets, bound } = bind(restriction, typeof control === 'string' ? '' : control.type, typeof control === 'string' ? [] : affected);
+    const { targets, bound } = bind(
+      restriction,
+      typeof control === 'string' ? '' : control.type,
+      typeof control === 'string' ? [] : affected,
+    );
     const unbound = affected.filter((chart) => !bound.includes(chart));
     markUntranslatedDefault(filter, title, inScope);
     for (const chart of restriction.summary ? unbound : []) {
@@ -238,14 +259,24 @@ export function translateFilters(
       chart.captions.push(`${title}: ${restriction.summary}`);
     }
     if (typeof control === 'string' || bound.length === 0) {
-      const reason = typeof control === 'string' ? control : 'it restricts no table column of an imported chart';
-      const fixed = restriction.summary && unbound.length > 0 ? `; its default (${restriction.summary}) is part of the charts' SQL` : '';
+      const reason =
+        typeof control === 'string' ? control : 'it restricts no table column of an imported chart';
+      const fixed =
+        restriction.summary && unbound.length > 0
+          ? `; its default (${restriction.summary}) is part of the charts' SQL`
+          : '';
       notes.push(`Filter “${title}” is not imported: ${reason}${fixed}`);
       continue;
     }
-    filters.push({ name, title, ...control, targets: [...targets].map(([table, column]) => ({ table, column })) });
+    filters.push({
+      name,
+      title,
+      ...control,
+      targets: [...targets].map(([table, column]) => ({ table, column })),
+    });
     for (const chart of unbound) chart.changes.push(`it does not follow the filter “${title}”`);
-    if (control.type === 'DateRange') for (const chart of bound) replaceOwnRange(chart, title, restriction.summary !== '');
+    if (control.type === 'DateRange')
+      for (const chart of bound) replaceOwnRange(chart, title, restriction.summary !== '');
     // A Weir filter restricts its tables in every query, including the query of a virtual dataset.
     for (const chart of charts) {
       const table = chart.dataset.target;

@@ -32,7 +32,13 @@ export function partsChart(chart: Translation, type: ChartType): ChartBody {
 }
 
 /** A chart of one metric by two columns. */
-function matrix(chart: Translation, type: ChartType, pair: Term[], metric: Term, order: SortKey[]): ChartBody {
+function matrix(
+  chart: Translation,
+  type: ChartType,
+  pair: Term[],
+  metric: Term,
+  order: SortKey[],
+): ChartBody {
   const { query, columns, metrics } = chart.rows({ columns: pair, metrics: [metric], order });
   if (columns.length !== 2) throw new UnsupportedError('it needs two different columns and a metric');
   return {
@@ -59,7 +65,10 @@ export function heatMap(chart: Translation): ChartBody {
 
 export function sankey(chart: Translation): ChartBody {
   const metric = chart.singleMetric();
-  const pair = chart.type === 'sankey' ? chart.groups('groupby') : [...chart.groups('source'), ...chart.groups('target')];
+  const pair =
+    chart.type === 'sankey'
+      ? chart.groups('groupby')
+      : [...chart.groups('source'), ...chart.groups('target')];
   const order = [...byMetric(chart, metric), ...pair.map((term) => ({ term, descending: false }))];
   return matrix(chart, 'Sankey', pair, metric, order);
 }
@@ -105,9 +114,17 @@ export function worldMap(chart: Translation): ChartBody {
   if (settings.take('country_fieldtype') === 'cioc')
     chart.changes.push('its IOC country codes are read as ISO codes, which differ for many countries');
   const order = byMetric(chart, metric);
-  const { query, columns, metrics } = chart.rows({ columns: chart.groups('entity'), metrics: [metric], order });
+  const { query, columns, metrics } = chart.rows({
+    columns: chart.groups('entity'),
+    metrics: [metric],
+    order,
+  });
   if (columns.length === 0) throw new UnsupportedError('it names no country column');
-  return { type: 'RegionMap', sql: query.sql, encoding: { x: nameAt(columns, 0), value: nameAt(metrics, 0) } };
+  return {
+    type: 'RegionMap',
+    sql: query.sql,
+    encoding: { x: nameAt(columns, 0), value: nameAt(metrics, 0) },
+  };
 }
 
 export function pointMap(chart: Translation): ChartBody {
@@ -142,7 +159,9 @@ export function calendar(chart: Translation): ChartBody {
   const { settings, dataset } = chart;
   const cell = settings.take('subdomain_granularity');
   if (isSet(cell) && cell !== 'day')
-    chart.changes.push(`${describeSetting('subdomain_granularity', cell)} is not applied; each cell is one day`);
+    chart.changes.push(
+      `${describeSetting('subdomain_granularity', cell)} is not applied; each cell is one day`,
+    );
   const time = dataset.timeColumn(settings.take('granularity_sqla'));
   const day = { ...time, sql: truncated(time.sql, 'P1D', dataset.dialect) };
   const { query, columns, metrics } = chart.rows({ columns: [day], metrics: [chart.singleMetric()] });

@@ -50,11 +50,22 @@ export function distinctTerms(terms: Term[], taken: Term[] = []): Term[] {
 export function combinedLabel(parts: Term[]): Term {
   const [first] = parts;
   if (first && parts.length === 1) return first;
-  const texts = parts.map(({ sql }) => (sql.startsWith("'") ? sql : `coalesce(CAST(${sql} AS VARCHAR), '<NULL>')`));
+  const texts = parts.map(({ sql }) =>
+    sql.startsWith("'") ? sql : `coalesce(CAST(${sql} AS VARCHAR), '<NULL>')`,
+  );
   return { name: parts.map(({ name }) => name).join(', '), sql: `concat_ws(', ', ${texts.join(', ')})` };
 }
 
-export function selectSql({ relation, columns, metrics, raw, where, having, order = [], limit }: Selection): string {
+export function selectSql({
+  relation,
+  columns,
+  metrics,
+  raw,
+  where,
+  having,
+  order = [],
+  limit,
+}: Selection): string {
   const terms = [...columns, ...metrics];
   if (terms.length === 0) throw new UnsupportedError('it names no columns');
   const positions = raw ? [] : columns.map((_, i) => String(i + 1));
@@ -63,7 +74,8 @@ export function selectSql({ relation, columns, metrics, raw, where, having, orde
     return `${position || term.sql}${descending ? ' DESC' : ''}`;
   });
   // The groups break ties, so that a limit selects the same rows every time.
-  if (keys.length > 0 && limit) keys.push(...positions.filter((at) => !keys.some((key) => key.split(' ')[0] === at)));
+  if (keys.length > 0 && limit)
+    keys.push(...positions.filter((at) => !keys.some((key) => key.split(' ')[0] === at)));
   return [
     `SELECT\n  ${terms.map(selectItem).join(',\n  ')}`,
     `FROM ${relation}`,

@@ -26,7 +26,9 @@ export interface ReportSection {
 }
 
 const chartLines = (charts: ChartReport[], textsOf: (chart: ChartReport) => string[], separator = '; ') =>
-  charts.filter((chart) => textsOf(chart).length > 0).map((chart) => `“${chart.title}”: ${textsOf(chart).join(separator)}`);
+  charts
+    .filter((chart) => textsOf(chart).length > 0)
+    .map((chart) => `“${chart.title}”: ${textsOf(chart).join(separator)}`);
 
 const nonEmpty = (sections: ReportSection[]) => sections.filter(({ lines }) => lines.length > 0);
 
@@ -44,13 +46,21 @@ export function differenceSections({ charts, notes }: ImportReport): ReportSecti
 /** The dropped settings that cannot affect a number. */
 export const droppedSettingSections = ({ charts }: ImportReport): ReportSection[] =>
   nonEmpty([
-    { title: 'Appearance settings that are not imported', lines: chartLines(charts, (chart) => chart.appearance, ', ') },
-    { title: 'Settings that have no effect in Superset either', lines: chartLines(charts, (chart) => chart.inactive, ', ') },
+    {
+      title: 'Appearance settings that are not imported',
+      lines: chartLines(charts, (chart) => chart.appearance, ', '),
+    },
+    {
+      title: 'Settings that have no effect in Superset either',
+      lines: chartLines(charts, (chart) => chart.inactive, ', '),
+    },
   ]);
 
 /** The differences as Markdown; empty if there are none. */
 export function reportMarkdown(report: ImportReport): string {
   const item = (line: string) => `- ${line.replace(/\s+/g, ' ').replace(/\S*[*_[]\S*/g, '`$&`')}`;
-  const sections = differenceSections(report).map(({ title, lines }) => [`**${title}**`, '', ...lines.map(item)].join('\n'));
+  const sections = differenceSections(report).map(({ title, lines }) =>
+    [`**${title}**`, '', ...lines.map(item)].join('\n'),
+  );
   return sections.length > 0 ? ['### Import from Superset', ...sections].join('\n\n') : '';
 }

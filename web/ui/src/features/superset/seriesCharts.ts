@@ -7,7 +7,13 @@ import { type ChartBody, type Rows, type Translation, unpivotMetrics } from './t
 
 const Y_COLUMNS_MAX = 20;
 const ROLLING: Record<string, string> = { sum: 'sum', mean: 'avg', std: 'stddev_samp' };
-const AGGREGATIONS: Record<string, string> = { sum: 'sum', mean: 'avg', min: 'min', max: 'max', median: 'median' };
+const AGGREGATIONS: Record<string, string> = {
+  sum: 'sum',
+  mean: 'avg',
+  min: 'min',
+  max: 'max',
+  median: 'median',
+};
 
 /** In all functions here, the first of `Rows.columns` is the x axis and the others identify the series. */
 const axisOf = ({ columns }: Rows) => referenceList(columns.slice(0, 1));
@@ -16,7 +22,9 @@ const perSeries = ({ columns }: Rows) =>
 
 /** Replaces each of the metrics `changed` with an expression over it. */
 function mapMetrics(rows: Rows, changed: Term[], expression: (metric: string) => string, clauses = ''): Rows {
-  const mapped = rows.metrics.map((term) => (changed.includes(term) ? { ...term, sql: expression(term.sql) } : term));
+  const mapped = rows.metrics.map((term) =>
+    changed.includes(term) ? { ...term, sql: expression(term.sql) } : term,
+  );
   return { ...rows, query: rows.query.select([...rows.columns, ...mapped], clauses) };
 }
 
@@ -77,7 +85,11 @@ function withShares(rows: Rows, orientation: string, metrics: Term[]): Rows {
       (metric) => `coalesce(${metric}, 0) / nullif(sum(${metric}) OVER (${perSeries(rows).trim()}), 0)`,
     );
   const values = metrics.map(({ sql }) => `coalesce(${sql}, 0)`).join(' + ');
-  return mapMetrics(rows, metrics, (metric) => `${metric} / nullif(sum(${values}) OVER (PARTITION BY ${axisOf(rows)}), 0)`);
+  return mapMetrics(
+    rows,
+    metrics,
+    (metric) => `${metric} / nullif(sum(${values}) OVER (PARTITION BY ${axisOf(rows)}), 0)`,
+  );
 }
 
 /** The stacking mode in lower case: `stack`, `stream`, `expand` or empty. */
@@ -86,7 +98,8 @@ function stackOf(chart: Translation): string {
   const stack = settings.take('stack');
   const style = textOf(settings.peek('stacked_style'));
   if (style === 'expand' && stack === undefined) return textOf(chart.legacy('stacked_style'));
-  const legacy = [settings.take('stacked_style'), settings.take('bar_stacked')].some(isSet) || type === 'area';
+  const legacy =
+    [settings.take('stacked_style'), settings.take('bar_stacked')].some(isSet) || type === 'area';
   if (stack === undefined) return legacy ? 'stack' : '';
   return stack === true ? 'stack' : textOf(stack).toLowerCase();
 }
@@ -115,11 +128,14 @@ function xColumnOf({ settings, dataset }: Translation): unknown {
 /** The column by which a categorical axis is sorted; undefined for the axis itself. */
 function axisSortOf(chart: Translation, candidates: Term[], byCategory: boolean): Term | undefined {
   const { settings } = chart;
-  if (chart.type === 'dist_bar') return settings.take('order_bars') || !byCategory ? undefined : candidates[0];
+  if (chart.type === 'dist_bar')
+    return settings.take('order_bars') || !byCategory ? undefined : candidates[0];
   const name = textOf(settings.take('x_axis_sort'));
   const found = byCategory ? candidates.find((term) => term.name === name) : undefined;
   if (!found && name && name !== 'name' && name !== textOf(settings.peek('x_axis')))
-    chart.notes.push(`${describeSetting('x_axis_sort', name)} is not applied; the axis is sorted by its values`);
+    chart.notes.push(
+      `${describeSetting('x_axis_sort', name)} is not applied; the axis is sorted by its values`,
+    );
   return found;
 }
 
@@ -131,8 +147,10 @@ export function seriesChart(chart: Translation, wanted: ChartType): ChartBody {
   const [first] = metrics;
   if (!x) throw new UnsupportedError('it names no column for its axis');
   if (!first) throw new UnsupportedError('it names no metric');
-  const type = wanted === 'Scatter' && !dataset.isTemporal(x) && dataset.storedKind(x) === 'text' ? 'Bar' : wanted;
-  if (type !== wanted) chart.notes.push('it is a bar chart, because a scatter chart needs a numeric or time axis');
+  const type =
+    wanted === 'Scatter' && !dataset.isTemporal(x) && dataset.storedKind(x) === 'text' ? 'Bar' : wanted;
+  if (type !== wanted)
+    chart.notes.push('it is a bar chart, because a scatter chart needs a numeric or time axis');
   const key = chart.sortKey(chart.sortMetric() ?? first);
   const sortBy = axisSortOf(chart, [...metrics, key.term], series.length === 0 && !dataset.isTemporal(x));
   const hidden = sortBy && !metrics.includes(sortBy) ? [sortBy] : [];
@@ -150,7 +168,8 @@ export function seriesChart(chart: Translation, wanted: ChartType): ChartBody {
 
   const [axis = first, ...groups] = rows.columns;
   const descending = chart.type === 'dist_bar' ? Boolean(sortBy) : settings.take('x_axis_sort_asc') === false;
-  const sorted = sortBy && (hidden.length > 0 ? rows.metrics.at(-1) : shown.find(({ name }) => name === sortBy.name));
+  const sorted =
+    sortBy && (hidden.length > 0 ? rows.metrics.at(-1) : shown.find(({ name }) => name === sortBy.name));
   const order = `ORDER BY ${sorted ? sorted.sql : '1'}${descending ? ' DESC' : ''}${sorted ? ', 1' : ''}`;
   const style = {
     type,
@@ -190,13 +209,16 @@ export function bigNumber(chart: Translation): ChartBody {
   const metric = chart.singleMetric();
   chart.captions.push(...['subheader', 'subtitle'].map((key) => textOf(settings.take(key))).filter(Boolean));
   const x = chart.type === 'big_number' ? xColumnOf(chart) : undefined;
-  const aggregation = (x && textOf(settings.take('aggregation'))) || 'LAST_VALUE';
+  const aggregation = (x ? textOf(settings.take('aggregation')) : '') || 'LAST_VALUE';
   if (aggregation !== 'LAST_VALUE') chart.notes.push('its trend line and comparison are not shown');
   if (!x || aggregation === 'raw') {
     const { query } = chart.rows({ columns: [], metrics: [metric] });
     return { type: 'BigNumber', sql: query.sql, encoding: { value: metric.name } };
   }
-  const rows = withRollingWindow(chart, chart.rows({ columns: [chart.axis(x)], metrics: [metric], summarized: true }));
+  const rows = withRollingWindow(
+    chart,
+    chart.rows({ columns: [chart.axis(x)], metrics: [metric], summarized: true }),
+  );
   const [time = metric] = rows.columns;
   const [value = metric] = rows.metrics;
   if (aggregation !== 'LAST_VALUE') {

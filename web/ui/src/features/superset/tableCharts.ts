@@ -29,11 +29,17 @@ export function table(chart: Translation): ChartBody {
   const percentages = chart.metrics('percent_metrics');
   const sortBy = chart.sortMetric();
   // Without a “Sort by” metric, Superset sorts by the first metric, descending, whatever `order_desc` is.
-  const order = sortBy ? [chart.sortKey(sortBy)] : metrics.slice(0, 1).map((term) => ({ term, descending: true }));
-  if (percentages.length === 0) return { type: 'Table', sql: chart.rows({ columns, metrics, order }).query.sql };
+  const order = sortBy
+    ? [chart.sortKey(sortBy)]
+    : metrics.slice(0, 1).map((term) => ({ term, descending: true }));
+  if (percentages.length === 0)
+    return { type: 'Table', sql: chart.rows({ columns, metrics, order }).query.sql };
 
   const ofAllRecords = settings.take('percent_metric_calculation') === 'all_records';
-  const internal = (term: Term, name: string) => ({ ...term, name: unusedName(name, [...columns, ...metrics]) });
+  const internal = (term: Term, name: string) => ({
+    ...term,
+    name: unusedName(name, [...columns, ...metrics]),
+  });
   const parts = percentages.map((term, i) => internal(term, `part_${i + 1}`));
   const [key] = order;
   const sortColumn = internal(key?.term ?? (parts[0] as Term), 'sort_key');
@@ -46,7 +52,10 @@ export function table(chart: Translation): ChartBody {
   const plain = [...rows.columns, ...rows.metrics.slice(0, -parts.length - 1)];
   return {
     type: 'Table',
-    sql: rows.query.select([...plain, ...shares], `ORDER BY ${sortColumn.name}${key?.descending === false ? '' : ' DESC'}`).sql,
+    sql: rows.query.select(
+      [...plain, ...shares],
+      `ORDER BY ${sortColumn.name}${key?.descending === false ? '' : ' DESC'}`,
+    ).sql,
     columns: [
       ...plain.map(({ name }) => ({ name })),
       ...shares.map(({ name }) => ({ name, format: { kind: 'Percent' as const, decimals: 1 } })),
@@ -69,18 +78,24 @@ export function pivotTable(chart: Translation): ChartBody {
     metrics,
     order: [chart.sortKey(chart.sortMetric() ?? first)],
   });
-  const selected = (terms: Term[]) => rows.columns.filter(({ name }) => terms.some((term) => term.name === name));
+  const selected = (terms: Term[]) =>
+    rows.columns.filter(({ name }) => terms.some((term) => term.name === name));
   const inRows = settings.take('metricsLayout') === 'ROWS';
   const unpivoted = unpivotMetrics(rows);
   const side = (terms: Term[], hasMetrics: boolean, fallback: string): Term => {
     const named = hasMetrics && (metrics.length > 1 || terms.length === 0);
     const parts = [...(named ? [unpivoted.metric] : []), ...selected(terms)];
-    return parts.length > 0 ? combinedLabel(parts) : { name: unusedName(fallback, rows.columns), sql: `'Total'` };
+    return parts.length > 0
+      ? combinedLabel(parts)
+      : { name: unusedName(fallback, rows.columns), sql: `'Total'` };
   };
   const y = side(down, inRows, 'rows');
   const column = side(across, !inRows, 'columns');
   const x = { ...column, name: unusedName(column.name, [y]) };
-  const value = { name: metrics.length > 1 ? unpivoted.value.name : (rows.metrics[0]?.name ?? ''), sql: unpivoted.value.sql };
+  const value = {
+    name: metrics.length > 1 ? unpivoted.value.name : (rows.metrics[0]?.name ?? ''),
+    sql: unpivoted.value.sql,
+  };
 
   const aggregation = textOf(settings.peek('aggregateFunction'));
   const whole = /^Sum as Fraction of (Total|Rows|Columns)$/.exec(aggregation)?.[1];

@@ -45,7 +45,8 @@ const lastDayOf = (bound: Bound, unit: string) => shifted(shifted(startOf(bound,
 function parseFunction(text: string): Bound | undefined {
   const [, literal] = match(`datetime\\(\\s*(['"])(.*)\\1\\s*\\)`, text) ?? [];
   if (literal !== undefined) return parseBound(literal);
-  const [added, count, step = ''] = match(`dateadd\\((.+),\\s*([+-]?\\d+)\\s*,\\s*${UNIT}\\s*\\)`, text) ?? [];
+  const [added, count, step = ''] =
+    match(`dateadd\\((.+),\\s*([+-]?\\d+)\\s*,\\s*${UNIT}\\s*\\)`, text) ?? [];
   const [name, cut, unit = ''] = match(`(datetrunc|lastday)\\((.+),\\s*${UNIT}\\s*\\)`, text) ?? [];
   const argument = added ?? cut;
   const inner = argument === undefined ? undefined : parseBound(argument.trim());

@@ -3,7 +3,7 @@ import { exact } from '../../ui/format.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
 import { type Conditions, conditionsOf } from './conditions.ts';
 import { type Dataset, stringLiteral, type Term } from './dataset.ts';
-import { distinctTerms, Query, reference, selectItem, selectSql, type SortKey, unusedName } from './query.ts';
+import { distinctTerms, Query, reference, type SortKey, selectItem, selectSql, unusedName } from './query.ts';
 import { describeSetting, isSet, type Settings } from './settings.ts';
 import { truncated } from './timeGrain.ts';
 
@@ -83,7 +83,9 @@ export class Translation {
   legacy(key: string): unknown {
     const value = this.settings.take(key);
     if (isSet(value) && /^echarts_|_v2$|^box_plot$/.test(this.type))
-      this.changes.push(`the legacy setting ${describeSetting(key, value)} is applied; current Superset ignores it`);
+      this.changes.push(
+        `the legacy setting ${describeSetting(key, value)} is applied; current Superset ignores it`,
+      );
     return value;
   }
 
@@ -113,7 +115,9 @@ export class Translation {
 
   /** A grouping column. Superset applies the time grain to the one that is the chart's time column. */
   group(column: unknown): Term {
-    return column === this.settings.peek('granularity_sqla') ? this.timeAxis(column) : this.dataset.column(column);
+    return column === this.settings.peek('granularity_sqla')
+      ? this.timeAxis(column)
+      : this.dataset.column(column);
   }
 
   groups(key: string): Term[] {
@@ -179,7 +183,8 @@ export class Translation {
       having: this.conditions.having,
     };
     const given = this.settings.take(request.limitKey ?? 'row_limit');
-    const limit = given === undefined ? ROW_LIMIT_DEFAULT : Math.max(0, Math.trunc(Number(given))) || ROW_LIMIT_UNSET;
+    const limit =
+      given === undefined ? ROW_LIMIT_DEFAULT : Math.max(0, Math.trunc(Number(given))) || ROW_LIMIT_UNSET;
     const ordered = (request.order ?? []).length > 0;
     const applied = columns.length > 0 && limit < ROW_LIMIT_DEFAULT && (ordered || !request.summarized);
     if (applied) this.captions.push(`At most ${exact(limit)} ${limit === 1 ? 'row' : 'rows'}`);
@@ -193,7 +198,9 @@ export class Translation {
       };
       if (limit > ROW_LIMIT_DEFAULT && !request.summarized) this.rowsMax = Math.min(limit, CHART_ROWS_MAX);
     }
-    const largestFirst = metrics.slice(0, columns.length > 0 ? 1 : 0).map((term) => ({ term, descending: true }));
+    const largestFirst = metrics
+      .slice(0, columns.length > 0 ? 1 : 0)
+      .map((term) => ({ term, descending: true }));
     const order = ordered ? request.order : largestFirst;
     return {
       query: new Query(selectSql({ ...selection, order, limit: applied ? limit : undefined })),
@@ -204,7 +211,11 @@ export class Translation {
 }
 
 /** Turns several metric columns into one `value` column and a `metric` column with their names. */
-export function unpivotMetrics({ query, columns, metrics }: Rows): { query: Query; metric: Term; value: Term } {
+export function unpivotMetrics({ query, columns, metrics }: Rows): {
+  query: Query;
+  metric: Term;
+  value: Term;
+} {
   const metric = reference({ name: unusedName('metric', columns) });
   const value = reference({ name: unusedName('value', columns) });
   const branch = (input: string, { name, sql }: Term) => {

@@ -20,7 +20,10 @@ async function refusalOf(request: () => Promise<unknown>): Promise<string | null
 const check = (spec: DashboardSpec) => refusalOf(() => checkDashboard('import', resourceOf('import', spec)));
 
 /** Validates each filter on its own, so that one invalid filter does not remove the others. */
-async function checkFilters({ filters = [], title, warehouseRef }: DashboardSpec, findings: Findings): Promise<void> {
+async function checkFilters(
+  { filters = [], title, warehouseRef }: DashboardSpec,
+  findings: Findings,
+): Promise<void> {
   const charts = [{ name: 'text', type: 'Text' as const, text: title }];
   for (const filter of filters) {
     const reason = await check({ title, warehouseRef, charts, filters: [filter] });
@@ -34,7 +37,8 @@ async function checkCharts({ spec }: Converted, findings: Findings): Promise<voi
     const { sql } = chart;
     if (!sql) continue;
     const reason =
-      (await refusalOf(() => describeStatement(sql))) ?? (await check({ title, warehouseRef, charts: [chart] }));
+      (await refusalOf(() => describeStatement(sql))) ??
+      (await check({ title, warehouseRef, charts: [chart] }));
     if (reason !== null) findings.rejectedCharts.set(chart.name, reason);
   }
 }

@@ -1,0 +1,160 @@
+import { quoted, sqlPieces } from '../../ui/sql.ts';
+import type { Parameter } from './notebook.ts';
+
+const PARAMETERS_MAX = 50;
+const ASSIGNMENT = /^([A-Za-z_]\w*)\s*=\s*(?:'([^'\\]*)'|"([^"\\]*)"|(-?\d+(?:\.\d+)?))\s*(?:#.*)?$/;
+const TEMPLATE = /\{\{\s*(\w+)\s*\}\}/g;
+/** One leading argument of `%sql`: `--save name`, another option, `name <<` or a connection URL. */
+const ARGUMENT =
+  /^[^\S\n]*(?:(?:--save|-S)[ =]+(\w+)|(?:--with|-w)[ =]+\w+|(--(?:alias|section|interact) \S+|-[As] \S+|--no-execute|-N\b)|(--?[A-Za-z][\w-]*)|(\w+)\s*=?\s*<<|([\w+]+:\/\/\S*))/;
+
+/** A JupySQL or ipython-sql magic, split into its arguments and its statement. */
+export interface Magic {
+  sql: string;
+  /** The name under which later cells read the statement; empty if it has none. */
+  name: string;
+  notes: string[];
+  /** An option that changes what the magic does, such as `--persist`. */
+  unsupported?: string | undefined;
+}
+
+/** Parses a cell that is one `%%sql` or `%sql` magic; null for other code. */
+export function parseMagic(source: string): Magic | null {
+  const cell = /^\s*%%sql\b/.exec(source);
+  const line = /^\s*(?:(\w+)\s*=\s*)?%sql\b(?=(?:.*\\\n)*.*\s*$)/.exec(source);
+  const head = cell ?? line;
+  if (!head) return null;
+  const magic: Magic = { sql: '', name: line?.[1] ?? '', notes: [] };
+  let rest = source.slice(head[0].length);
+  if (line) rest = rest.replaceAll('\\\n', '\n');
+  for (let found = ARGUMENT.exec(rest); found; found = ARGUMENT.exec(rest)) {
+    const [whole, saved, ignored, unsupported, variable, connection] = found;
+    magic.name = saved ?? (magic.name || (variable ?? ''));
+    magic.unsupported ??= unsupported;
+    if (ignored) magic.notes.push(`the option \`${ignored}\` is not translated`);
+    if (connection) magic.notes.push('its connection is not imported; queries run on this warehouse');
+    rest = rest.slice(whole.length);
+  }
+  const alias = /^[^\S\n]+(?!(?:select|with|from|show|describe|explain|values)\b)(\w+)[^\S\n]*(?:\n|$)/i.exec(
+    rest,
+  );
+  if (alias)
+    magic.notes.push(`the connection \`${alias[1]}\` is not imported; queries run on this warehouse`);
+  return { ...magic, sql: rest.slice(alias?.[0].length ?? 0).replace(/^[^\S\n]*\n?/, '') };
+}
+
+interface Snippet {
+  /** The cell that holds it; null if it could not be translated. */
+  cell: string | null;
+  sql: string;
+  /** The definitions that it read when it was saved. */
+  reads: Map<string, Snippet>;
+}
+
+/** The variables and saved statements of a Jupyter kernel, as they are after each cell from top to bottom. */
+export class JupyterSession {
+  readonly parameters: Parameter[] = [];
+  private readonly variables = new Map<string, { value: string; type: 'Text' | 'Number' }>();
+  private readonly snippets = new Map<string, Snippet>();
+
+  get hasVariables(): boolean {
+    return this.variables.size > 0;
+  }
+
+  /** Records literal assignments, and forgets every variable and snippet that other code may change. */
+  runPython(source: string): void {
+    for (const line of source.replace(/("""|''')[\s\S]*?\1/g, '...').split('\n')) {
+      const [, name, single, double, number] = ASSIGNMENT.exec(line) ?? [];
+      if (name)
+        this.variables.set(name, {
+          value: single ?? double ?? number ?? '',
+          type: number ? 'Number' : 'Text',
+        });
+      else {
+        const targets = /^.*[^=!<>]=(?!=)|\bfor\b.*\bin\b|\b(?:as|import|del)\b.*/.exec(line)?.[0] ?? '';
+        for (const word of targets.match(/\w+/g) ?? []) this.variables.delete(word);
+        const saved = /%sql\b.*(?:--save|-S)[ =]+(\w+)/.exec(line)?.[1];
+        if (saved) this.save(saved, null, '');
+      }
+    }
+  }
+
+  /** The parameter that holds a variable's current value. A reassigned variable gets another parameter. */
+  private parameter(variable: string): string | undefined {
+    const known = this.variables.get(variable);
+    if (!known || known.value === '' || known.value.length > 1000) return undefined;
+    const base = variable.toLowerCase().replace(/^_+/, 'p_').slice(0, 40);
+    for (let i = 1; i <= PARAMETERS_MAX; i++) {
+      const name = i === 1 ? base : `${base}_${i}`;
+      const taken = this.parameters.find((each) => each.name === name);
+      if (taken && (taken.default !== known.value || taken.type !== known.type)) continue;
+      if (!taken && this.parameters.length === PARAMETERS_MAX) break;
+      if (!taken) this.parameters.push({ name, type: known.type, default: known.value });
+      return `$${name}`;
+    }
+    return undefined;
+  }
+
+  /** Replaces templates with parameters or, where SQL allows none, with their values. Null if a value is unknown. */
+  expand(sql: string, notes: string[]): string | null {
+    let before = '';
+    const pieces = sqlPieces(sql).map(({ text, kind }) => {
+      const whole = kind === 's' ? /^'\{\{\s*(\w+)\s*\}\}'$/.exec(text)?.[1] : undefined;
+      const compared = whole && /[=<>]\s*$/.test(before) && this.variables.get(whole)?.type === 'Text';
+      const single = kind === 's' ? /(?:(?<!\{)\{|\$)(\w+)/.exec(text)?.[1] : undefined;
+      if (single && this.variables.has(single))
+        notes.push(`\`${single}\` in ${text} is text; ipython-sql would expand it`);
+      before = text;
+      if (kind === 'co') return text.replace(TEMPLATE, '$1');
+      return (compared && this.parameter(whole)) || text;
+    });
+    const expanded = pieces.join('').replace(TEMPLATE, (template, name: string) => {
+      const value = this.variables.get(name)?.value;
+      if (value !== undefined) notes.push(`\`${name}\` is replaced with its value`);
+      return value ?? template;
+    });
+    return /\{[{%]/.test(expanded) && /\{\{[^}]*\}\}|\{%/.test(expanded) ? null : expanded;
+  }
+
+  private readBy(sql: string, own: string): Map<string, Snippet> {
+    const code = sqlPieces(sql)
+      .map(({ text, kind }) => (kind === 's' || kind === 'co' ? ' ' : text.replaceAll('"', ' ')))
+      .join('');
+    const isRead = (name: string) =>
+      new RegExp(`(\\bfrom|\\bjoin|,)\\s*\\b${name}\\b(?!\\s*[.(])`, 'i').test(code) &&
+      !new RegExp(`\\b${name}\\s+as\\s*\\(`, 'i').test(code);
+    return new Map([...this.snippets].filter(([name]) => name !== own && isRead(name)));
+  }
+
+  private isCurrent({ reads }: Snippet): boolean {
+    return [...reads].every(([name, read]) => this.snippets.get(name) === read && this.isCurrent(read));
+  }
+
+  /**
+   * Binds the saved names that a statement reads to their latest definitions, with a common table expression where
+   * the cell has another name. Null if a definition was not translated or is cyclic.
+   */
+  resolve(sql: string, own: string, path: string[] = []): string | null {
+    const definitions: string[] = [];
+    for (const [name, snippet] of this.readBy(sql, own)) {
+      if (snippet.cell === null || path.includes(name)) return null;
+      const table = snippet.cell.replaceAll('-', '_');
+      const current = this.isCurrent(snippet);
+      // JupySQL expands a snippet with the latest definitions of the snippets that it reads.
+      const body = current
+        ? `SELECT * FROM ${quoted(table)}`
+        : this.resolve(snippet.sql, name, [...path, name]);
+      if (body === null) return null;
+      if (!current || table !== name.toLowerCase())
+        definitions.push(`${quoted(name)} AS (${current ? body : `\n${body.replace(/;\s*$/, '')}\n`})`);
+    }
+    if (definitions.length === 0) return sql;
+    const [start = '', comments, keyword] =
+      /^((?:\s|--.*\n|\/\*[\s\S]*?\*\/)*)(with\s+(?:recursive\s+)?)?/i.exec(sql) ?? [];
+    return `${comments}${keyword ?? 'WITH '}${definitions.join(', ')}${keyword ? ',' : ''}\n${sql.slice(start.length)}`;
+  }
+
+  save(name: string, cell: string | null, sql: string): void {
+    this.snippets.set(name, { cell, sql, reads: this.readBy(sql, name) });
+  }
+}
