@@ -14,7 +14,7 @@ const api = (path, body, method = body ? 'POST' : 'GET') =>
 
 async function query(sql) {
   const { id } = await (await api('queries', { sql })).json();
-  const status = await (await api(`queries/${id}?wait=60`)).json();
+  const status = await (await api(`queries/${id}?wait=30`)).json();
   assert.equal(status.state, 'SUCCEEDED', JSON.stringify(status.error));
   return (await (await api(`queries/${id}/rows`)).json()).rows;
 }
@@ -91,7 +91,7 @@ describe('a Superset import', () => {
 
   test('computes the values of Superset, and marks the chart that differs', async (t) => {
     const slug = table.replace('_', '-');
-    await query(`CREATE TABLE ${table} (seen DATE, city VARCHAR, n INT)`);
+    await query(`CREATE TABLE ${table} (seen DATE, city VARCHAR, n INT, PRIMARY KEY (seen))`);
     t.after(async () => {
       await api(`dashboards/${slug}`, undefined, 'DELETE');
       await query(`DROP TABLE ${table}`);
