@@ -30,7 +30,7 @@ public final class ConsoleRepository {
                     + " ORDER BY updated_at DESC, id",
                 row -> query(row, caller.tenant()),
                 caller.tenant(),
-                caller.principal()));
+                caller.id()));
   }
 
   /** The query of that id. */
@@ -54,7 +54,7 @@ public final class ConsoleRepository {
                     "SELECT COUNT(*) FROM saved_query WHERE tenant = ? AND owner = ?",
                     row -> row.getInt(1),
                     owner.tenant(),
-                    owner.principal())
+                    owner.id())
                 .orElse(0));
   }
 
@@ -97,12 +97,12 @@ public final class ConsoleRepository {
                         row.getString(4),
                         row.getLong(5)),
                 caller.tenant(),
-                caller.principal()));
+                caller.id()));
   }
 
   /** Stores a tab instead of the one of its id, whose place it keeps. */
   public void putTab(Caller caller, StoredTab tab) {
-    Object[] key = {caller.tenant(), caller.principal(), tab.id()};
+    Object[] key = {caller.tenant(), caller.id(), tab.id()};
     boolean there =
         database.transact(
             connection ->
@@ -138,11 +138,7 @@ public final class ConsoleRepository {
     database.transact(
         connection ->
             Statements.update(
-                connection,
-                "DELETE FROM console_tab" + BY_TAB,
-                caller.tenant(),
-                caller.principal(),
-                id));
+                connection, "DELETE FROM console_tab" + BY_TAB, caller.tenant(), caller.id(), id));
   }
 
   private static StoredQuery query(ResultSet row, String tenant) throws SQLException {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Dashboards and notebooks in the metadata database. Thread-safe. */
 public final class ContentRepository {
   private static final String SUMMARY =
-      "slug, title, folder, parts, version, owner, created_at, updated_at, readers, editors";
+      "slug, title, folder, parts, version, owner, created_at, updated_at, readers, editors,"
+          + " authors, authored_at";
   private static final String BY_KEY = " WHERE tenant = ? AND kind = ? AND slug = ?";
 
   private final MetadataDatabase database;
@@ -88,7 +89,7 @@ public final class ContentRepository {
                 connection,
                 "INSERT INTO content (tenant, kind, resource, "
                     + SUMMARY
-                    + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                    + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 key.tenant(),
                 key.kind().label(),
                 content.resource(),
@@ -97,11 +98,13 @@ public final class ContentRepository {
                 summary.folder(),
                 summary.parts(),
                 summary.version(),
-                summary.owner(),
+                summary.ownerId(),
                 summary.createdEpochMillis(),
                 summary.updatedEpochMillis(),
                 lines(summary.sharing().readers()),
-                lines(summary.sharing().editors()));
+                lines(summary.sharing().editors()),
+                lines(summary.authorship().userIds()),
+                summary.authorship().epochMillis());
             insertRelations(connection, content);
             ContentVersionRepository.add(connection, content, savedBy);
             return true;
@@ -135,7 +138,7 @@ public final class ContentRepository {
               Statements.update(
                   connection,
                   "UPDATE content SET title = ?, folder = ?, parts = ?, resource = ?, version = ?,"
-                      + " updated_at = ?, readers = ?, editors = ?"
+                      + " updated_at = ?, readers = ?, editors = ?, authors = ?, authored_at = ?"
                       + BY_KEY
                       + " AND version = ?",
                   content.summary().title(),
@@ -146,6 +149,8 @@ public final class ContentRepository {
                   content.summary().updatedEpochMillis(),
                   lines(content.summary().sharing().readers()),
                   lines(content.summary().sharing().editors()),
+                  lines(content.summary().authorship().userIds()),
+                  content.summary().authorship().epochMillis(),
                   key.tenant(),
                   key.kind().label(),
                   key.slug(),
@@ -243,7 +248,16 @@ public final class ContentRepository {
         row.getString("owner"),
         row.getLong("created_at"),
         row.getLong("updated_at"),
-        new Sharing(names(row.getString("readers")), names(row.getString("editors"))));
+        new Sharing(names(row.getString("readers")), names(row.getString("editors"))),
+        authorship(row));
+  }
+
+  /** During an upgrade, an older web server inserts rows without authors. */
+  private static Authorship authorship(ResultSet row) throws SQLException {
+    List<String> authors = names(row.getString("authors"));
+    return authors.isEmpty()
+        ? new Authorship(List.of(row.getString("owner")), row.getLong("updated_at"))
+        : new Authorship(authors, row.getLong("authored_at"));
   }
 
   private static @Nullable String lines(List<String> names) {

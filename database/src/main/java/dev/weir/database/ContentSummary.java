@@ -1,6 +1,7 @@
 package dev.weir.database;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param parts charts or cells
  * @param relations tables and views that it reads, {@code namespace.table}
  * @param version 1 for the first, one more with each change
- * @param owner principal who made it
+ * @param ownerId the user who created it
  * @param createdEpochMillis when it was made
  * @param updatedEpochMillis when it last changed
  * @param sharing who else may see and change it
+ * @param authorship determines the permissions with which it runs unattended
  */
 public record ContentSummary(
     ContentKey key,
@@ -25,10 +27,11 @@ public record ContentSummary(
     int parts,
     List<String> relations,
     long version,
-    String owner,
+    String ownerId,
     long createdEpochMillis,
     long updatedEpochMillis,
-    Sharing sharing) {
+    Sharing sharing,
+    Authorship authorship) {
 
   /** The same of an object that everybody may see. */
   public ContentSummary(
@@ -38,7 +41,7 @@ public record ContentSummary(
       int parts,
       List<String> relations,
       long version,
-      String owner,
+      String ownerId,
       long createdEpochMillis,
       long updatedEpochMillis) {
     this(
@@ -48,26 +51,32 @@ public record ContentSummary(
         parts,
         relations,
         version,
-        owner,
+        ownerId,
         createdEpochMillis,
         updatedEpochMillis,
-        Sharing.OPEN);
+        Sharing.OPEN,
+        new Authorship(List.of(ownerId), updatedEpochMillis));
+  }
+
+  /** The name of its owner. */
+  public String owner() {
+    return Ids.name(ownerId);
   }
 
   /** Whether it is the caller's, as everything is an administrator's. */
   public boolean isOwnedBy(Caller caller) {
-    return caller.admin() || owner.equals(caller.principal());
+    return caller.isAdminOr(ownerId);
   }
 
   /** Whether the caller may see it. */
   public boolean mayRead(Caller caller) {
     return sharing.readers().isEmpty()
         || isOwnedBy(caller)
-        || caller.roles().stream().anyMatch(sharing.readers()::contains);
+        || sharing.readers().stream().anyMatch(caller::hasRole);
   }
 
   /** Whether the caller may change it. */
   public boolean mayEdit(Caller caller) {
-    return isOwnedBy(caller) || caller.roles().stream().anyMatch(sharing.editors()::contains);
+    return isOwnedBy(caller) || sharing.editors().stream().anyMatch(caller::hasRole);
   }
 }

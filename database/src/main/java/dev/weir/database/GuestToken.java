@@ -8,9 +8,9 @@ import java.util.List;
  * @param hash SHA-256 of the token, hexadecimal
  * @param tenant of the dashboard
  * @param slug of the dashboard
- * @param role whose rows are seen
+ * @param role the id of the role whose rows are shown
  * @param sites that may show it, {@code https://intranet.example}
- * @param madeBy principal
+ * @param madeBy the id of the user who created it
  * @param expiresEpochMillis when it ends
  */
 public record GuestToken(

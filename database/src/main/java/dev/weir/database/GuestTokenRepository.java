@@ -46,25 +46,48 @@ public final class GuestTokenRepository {
         });
   }
 
-  /** The token of that hash, unless it has ended. */
+  /** The token of that hash, unless it has expired. */
   public Optional<GuestToken> find(String hash, long now) {
+    return select("token_hash = ? AND expires_at > ?", hash, now).stream().findFirst();
+  }
+
+  /** The unexpired tokens of a dashboard, the last to expire first. */
+  public List<GuestToken> list(String tenant, String slug, long now) {
+    return select(
+        "tenant = ? AND slug = ? AND expires_at > ? ORDER BY expires_at DESC", tenant, slug, now);
+  }
+
+  private List<GuestToken> select(String condition, Object... values) {
     return database.transact(
         connection ->
-            Statements.find(
+            Statements.list(
                 connection,
-                "SELECT tenant, slug, role_name, sites, made_by, expires_at FROM guest_token"
-                    + " WHERE token_hash = ? AND expires_at > ?",
+                "SELECT token_hash, tenant, slug, role_name, sites, made_by, expires_at"
+                    + " FROM guest_token WHERE "
+                    + condition,
                 row ->
                     new GuestToken(
-                        hash,
                         row.getString(1),
                         row.getString(2),
                         row.getString(3),
-                        List.of(row.getString(4).split("\n")),
-                        row.getString(5),
-                        row.getLong(6)),
-                hash,
-                now));
+                        row.getString(4),
+                        List.of(row.getString(5).split("\n")),
+                        row.getString(6),
+                        row.getLong(7)),
+                values));
+  }
+
+  /** Revokes one token of a dashboard; returns whether it existed. */
+  public boolean delete(String tenant, String slug, String hash) {
+    return database.transact(
+            connection ->
+                Statements.update(
+                    connection,
+                    "DELETE FROM guest_token WHERE tenant = ? AND slug = ? AND token_hash = ?",
+                    tenant,
+                    slug,
+                    hash))
+        > 0;
   }
 
   /** Ends every token of a dashboard; how many there were. */

@@ -26,7 +26,7 @@ public final class MarkRepository {
         "INSERT INTO favourite (starred_at, tenant, principal, kind, slug) VALUES (?, ?, ?, ?, ?)",
         now,
         caller.tenant(),
-        caller.principal(),
+        caller.id(),
         kind.label(),
         slug);
   }
@@ -39,7 +39,7 @@ public final class MarkRepository {
                 connection,
                 "DELETE FROM favourite" + BY_KEY,
                 caller.tenant(),
-                caller.principal(),
+                caller.id(),
                 kind.label(),
                 slug));
   }
@@ -61,7 +61,7 @@ public final class MarkRepository {
         "INSERT INTO visit (visited_at, tenant, principal, kind, slug) VALUES (?, ?, ?, ?, ?)",
         now,
         caller.tenant(),
-        caller.principal(),
+        caller.id(),
         kind.label(),
         slug);
     database.transact(connection -> forgetOldVisits(connection, caller));
@@ -90,7 +90,7 @@ public final class MarkRepository {
             new MarkedContent(
                 ContentKind.find(row.getString(1)).orElseThrow(), row.getString(2), row.getLong(3)),
         caller.tenant(),
-        caller.principal());
+        caller.id());
   }
 
   private static int forgetOldVisits(Connection connection, Caller caller) throws SQLException {
@@ -102,7 +102,7 @@ public final class MarkRepository {
         connection,
         "DELETE FROM visit WHERE tenant = ? AND principal = ? AND visited_at < ?",
         caller.tenant(),
-        caller.principal(),
+        caller.id(),
         visits.get(VISITS_MAX - 1).epochMillis());
   }
 }

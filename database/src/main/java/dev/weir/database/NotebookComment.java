@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param id unique in the notebook
  * @param thread id of the comment that began it, which may be this one
  * @param cell its name
- * @param author the principal
+ * @param author the id of the user
  * @param writtenEpochMillis when it was written
  * @param resolvedBy who found the thread settled, on its first comment; null while it is open
  * @param text as it was written

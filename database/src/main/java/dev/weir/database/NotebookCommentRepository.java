@@ -68,7 +68,7 @@ public final class NotebookCommentRepository {
   /**
    * Stores a new comment. One that answers a thread opens it again.
    *
-   * @param mentioned principals who are asked to look at it
+   * @param mentioned ids of the users who are asked to look at it
    */
   public void add(NotebookComment comment, Collection<String> mentioned) {
     int unused =
@@ -171,7 +171,7 @@ public final class NotebookCommentRepository {
                     + " ORDER BY c.written_at DESC LIMIT ?",
                 NotebookCommentRepository::read,
                 caller.tenant(),
-                caller.principal(),
+                caller.id(),
                 limit));
   }
 

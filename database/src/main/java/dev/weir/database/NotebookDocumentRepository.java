@@ -109,6 +109,21 @@ public final class NotebookDocumentRepository {
         after);
   }
 
+  /** The ids of the users who made the unsaved edits of a document, the latest editor first. */
+  public List<String> listUnsavedEditors(NotebookDocument document) {
+    return database.transact(
+        connection ->
+            Statements.list(
+                connection,
+                "SELECT principal FROM notebook_edit"
+                    + BY_DOCUMENT
+                    + " AND edit > ? AND edit <= ? GROUP BY principal ORDER BY MAX(edit) DESC",
+                row -> row.getString(1),
+                document.id(),
+                document.savedEdit(),
+                document.lastEdit()));
+  }
+
   /** Every notebook whose document has edits that the stored notebook lacks. */
   public List<UnsavedNotebook> listUnsaved() {
     return database.transact(

@@ -6,7 +6,7 @@ package dev.weir.database;
  * @param tenant of the notebook
  * @param slug of the notebook
  * @param cell its name
- * @param owner whose rights its query had
+ * @param owner the id of the user who ran it
  * @param endedEpochMillis when it ended
  * @param document the cell with its result, as {@link RunDocument} writes it
  */

@@ -1,5 +1,6 @@
 package dev.weir.database;
 
+import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,12 +9,13 @@ import org.jspecify.annotations.Nullable;
  * @param tenant of the notebook
  * @param slug of the notebook
  * @param job that did it
- * @param owner whose rights its queries had
+ * @param owner the id of the user as whom it ran
  * @param succeeded every cell did
  * @param startedEpochMillis when it began
  * @param endedEpochMillis when it ended
  * @param failure of the first cell that failed, cut to {@link #FAILURE_MAX} characters; null when
  *     none did
+ * @param failureAccess the permissions behind {@code failure}; null if unknown
  * @param document the cells with their results, JSON
  */
 public record NotebookRun(
@@ -25,6 +27,7 @@ public record NotebookRun(
     long startedEpochMillis,
     long endedEpochMillis,
     @Nullable String failure,
+    @Nullable OutputAccess failureAccess,
     String document) {
 
   /** What is kept of a failure. */

@@ -27,7 +27,7 @@ public final class NotebookRunRepository {
         connection ->
             Statements.find(
                 connection,
-                "SELECT job, owner, state, started_at, ended_at, failure, "
+                "SELECT job, owner, state, started_at, ended_at, failure, failure_access, "
                     + document
                     + " FROM notebook_run"
                     + BY_KEY,
@@ -41,7 +41,8 @@ public final class NotebookRunRepository {
                         row.getLong(4),
                         row.getLong(5),
                         row.getString(6),
-                        row.getString(7)),
+                        AccessJson.read(row.getString(7)),
+                        row.getString(8)),
                 tenant,
                 slug));
   }
@@ -51,10 +52,10 @@ public final class NotebookRunRepository {
     String failure = run.failure() == null ? null : Statements.replaceNul(run.failure());
     database.put(
         "UPDATE notebook_run SET job = ?, owner = ?, state = ?, started_at = ?, ended_at = ?,"
-            + " failure = ?, document = ?"
+            + " failure = ?, failure_access = ?, document = ?"
             + BY_KEY,
-        "INSERT INTO notebook_run (job, owner, state, started_at, ended_at, failure, document,"
-            + " tenant, slug) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        "INSERT INTO notebook_run (job, owner, state, started_at, ended_at, failure,"
+            + " failure_access, document, tenant, slug) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         run.job(),
         run.owner(),
         run.succeeded() ? "SUCCEEDED" : "FAILED",
@@ -63,6 +64,7 @@ public final class NotebookRunRepository {
         failure == null || failure.length() <= NotebookRun.FAILURE_MAX
             ? failure
             : failure.substring(0, NotebookRun.FAILURE_MAX),
+        AccessJson.write(run.failureAccess()),
         run.document(),
         run.tenant(),
         run.slug());

@@ -1,5 +1,6 @@
 package dev.weir.database;
 
+import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param alerting whether its condition held; null: it has none, or it was not found out
  * @param sent to so many recipients
  * @param message for people, cut to {@link #MESSAGE_MAX} characters
+ * @param access the permissions behind {@code message} and {@code alerting}; null if unknown
  */
 public record ReportRun(
     String tenant,
@@ -24,7 +26,8 @@ public record ReportRun(
     long endedEpochMillis,
     @Nullable Boolean alerting,
     int sent,
-    String message) {
+    String message,
+    @Nullable OutputAccess access) {
 
   /** What is kept of a message. */
   public static final int MESSAGE_MAX = 2_000;

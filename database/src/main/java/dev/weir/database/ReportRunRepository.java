@@ -21,7 +21,8 @@ public final class ReportRunRepository {
         connection ->
             Statements.list(
                 connection,
-                "SELECT job, state, started_at, ended_at, alerting, sent, message FROM report_run"
+                "SELECT job, state, started_at, ended_at, alerting, sent, message, message_access"
+                    + " FROM report_run"
                     + BY_REPORT
                     + " ORDER BY started_at DESC, job DESC LIMIT "
                     + limit,
@@ -36,7 +37,8 @@ public final class ReportRunRepository {
                       row.getLong(4),
                       alerting == null ? null : alerting == 1,
                       row.getInt(6),
-                      row.getString(7));
+                      row.getString(7),
+                      AccessJson.read(row.getString(8)));
                 },
                 tenant,
                 slug));
@@ -48,17 +50,18 @@ public final class ReportRunRepository {
     String message = Statements.replaceNul(run.message());
     database.put(
         "UPDATE report_run SET state = ?, started_at = ?, ended_at = ?, alerting = ?, sent = ?,"
-            + " message = ?"
+            + " message = ?, message_access = ?"
             + BY_REPORT
             + " AND job = ?",
-        "INSERT INTO report_run (state, started_at, ended_at, alerting, sent, message, tenant, slug,"
-            + " job) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        "INSERT INTO report_run (state, started_at, ended_at, alerting, sent, message,"
+            + " message_access, tenant, slug, job) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         run.state().name(),
         run.startedEpochMillis(),
         run.endedEpochMillis(),
         alerting == null ? null : Integer.valueOf(alerting ? 1 : 0),
         run.sent(),
         message.substring(0, Math.min(message.length(), ReportRun.MESSAGE_MAX)),
+        AccessJson.write(run.access()),
         run.tenant(),
         run.slug(),
         run.job());

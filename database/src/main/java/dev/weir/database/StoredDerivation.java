@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param columns by column of the target those of the source that its values come from; null when
  *     that is not known
  * @param statement the last one that wrote it, cut; empty when the view was only found
- * @param principal who ran it; empty as {@code statement}
+ * @param principal the id of the user who ran it; empty as {@code statement}
  * @param epochMillis when
  */
 public record StoredDerivation(

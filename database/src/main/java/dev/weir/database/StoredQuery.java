@@ -7,7 +7,7 @@ package dev.weir.database;
  * @param id unique in the tenant
  * @param title for people
  * @param statement SQL, one statement or several
- * @param owner principal who saved it first
+ * @param owner id of the user who saved it first
  * @param shared everybody may find it
  * @param updatedEpochMillis when it last changed
  */

@@ -5,7 +5,7 @@ import dev.weir.contracts.query.Origin;
 /**
  * Who or what reads a table.
  *
- * @param principal with whose rights
+ * @param principal the id of the user
  * @param origin what it was for
  * @param object name of the dashboard, notebook or report, {@code namespace/name}; empty for a
  *     person

@@ -22,6 +22,7 @@ import dev.weir.meta.service.RoleStore;
 import dev.weir.meta.service.SettingsStore;
 import dev.weir.meta.service.StateCopy;
 import dev.weir.meta.service.TenantStore;
+import dev.weir.meta.service.TokenStore;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.MovedTables;
@@ -68,7 +69,8 @@ public final class MetaNode implements AutoCloseable {
         new MetaServiceEndpoint(
             directory,
             new Resolver(raft, directory),
-            new PrincipalStore(raft, directory, clock),
+            new PrincipalStore(raft, directory),
+            new TokenStore(raft, clock),
             new RoleStore(raft),
             new NodeStore(raft, clock),
             new SettingsStore(raft),

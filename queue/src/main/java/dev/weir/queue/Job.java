@@ -1,6 +1,8 @@
 package dev.weir.queue;
 
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id unique, sortable by time; begins with {@link #ID_PREFIX}
  * @param tenant whose it is
- * @param principal whose rights it has
+ * @param principalId the user for whom it was submitted; see {@link Ids}
  * @param kind tells which worker can do it
  * @param subject what it is about, for people
  * @param priority higher ones start first
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param progress how far it is
  * @param result JSON; null before it has succeeded, and when it has none
  * @param error why it failed, or the last attempt did; null when none has
+ * @param errorAccess the permissions behind the error; null if no worker of this version reported
+ *     it
  * @param worker that does it, or did it last; null before the first attempt
  * @param stopping somebody wants it cancelled, and the worker has not ended it yet
  * @param createdEpochMillis when it was asked for
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record Job(
     String id,
     String tenant,
-    String principal,
+    String principalId,
     String kind,
     String subject,
     int priority,
@@ -40,6 +44,7 @@ public record Job(
     JobProgress progress,
     @Nullable String result,
     ErrorBody.@Nullable Detail error,
+    @Nullable OutputAccess errorAccess,
     @Nullable String worker,
     boolean stopping,
     long createdEpochMillis,
@@ -49,4 +54,9 @@ public record Job(
 
   /** Tells the ids of jobs from those of queries. */
   public static final String ID_PREFIX = "job-";
+
+  /** The name of its user. */
+  public String principal() {
+    return Ids.name(principalId);
+  }
 }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /** Failures of jobs as they are stored, and the one that no worker is there to tell. Pure. */
@@ -17,12 +19,19 @@ public final class JobFailures {
 
   private JobFailures() {}
 
-  /** A failure as JSON. */
-  public static String write(ErrorBody.Detail failure) {
+  /** A failure as JSON: the fields of the error, and {@code access}. */
+  public static String write(ErrorBody.Detail failure, @Nullable OutputAccess access) {
+    return JSON.<ObjectNode>valueToTree(failure).set("access", JSON.valueToTree(access)).toString();
+  }
+
+  /** The permissions behind a failure that {@link #write} made; null if it has none. */
+  public static @Nullable OutputAccess readAccess(@Nullable String json) {
     try {
-      return JSON.writeValueAsString(failure);
+      return json == null
+          ? null
+          : JSON.treeToValue(JSON.readTree(json).get("access"), OutputAccess.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a failure cannot be written", e);
+      throw new IllegalStateException("a stored failure is not JSON", e);
     }
   }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Which jobs are wanted.
  *
  * @param tenant whose
- * @param principal null: everybody's
+ * @param principal the id of a user; null: all users
  * @param state null: any
  * @param limit at most so many
  */

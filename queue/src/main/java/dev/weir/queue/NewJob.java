@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A job that somebody wants done.
  *
  * @param tenant whose it is
- * @param principal whose rights it has, and with whose other jobs it shares the workers
+ * @param principal the id of the user whose rights it has, and with whose other jobs it shares the
+ *     workers
  * @param kind tells which worker can do it, {@code notebook}
  * @param subject what it is about, for people, {@code Notebook default/by-hour}; kept up to {@link
  *     #SUBJECT_MAX} characters

@@ -2,6 +2,7 @@ package dev.weir.queue;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Ids;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -43,7 +44,7 @@ public record QueueLimits(
           ErrorCode.QUEUE_FULL,
           full
               ? waitingMax + " jobs wait already."
-              : waitingOfPrincipalMax + " jobs of " + principal + " wait already.",
+              : waitingOfPrincipalMax + " jobs of " + Ids.name(principal) + " wait already.",
           "Try again when some are done, or cancel those that nobody needs: ./weir jobs ls shows"
               + " them.");
     }

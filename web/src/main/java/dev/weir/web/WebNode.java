@@ -2,6 +2,8 @@ package dev.weir.web;
 
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
@@ -24,7 +26,6 @@ import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.MetaCalls;
-import dev.weir.web.catalog.People;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
@@ -91,16 +92,18 @@ public final class WebNode implements AutoCloseable {
     MetadataDatabase database = ports.database();
     InstantSource clock = InstantSource.system();
     Coordination coordination = ports.coordination();
-    this.jobs = new JobService(coordination.jobs());
+    OutputGuard guard = new OutputGuard(ports.meta());
+    UserDirectory users = new UserDirectory(ports.meta());
+    this.jobs = new JobService(coordination.jobs(), guard);
     AuditLog audit = ports.audit();
     this.auditService = new AuditService(audit);
     ContentRepository repository = new ContentRepository(database);
     MarkRepository marks = new MarkRepository(database);
-    ContentHealth health = new ContentHealth();
+    ContentHealth health = new ContentHealth(guard);
     VisitLog visits = new VisitLog(marks, audit, clock);
     ContentShelf.Parts parts =
         new ContentShelf.Parts(
-            new ContentWriter(repository, audit, clock),
+            new ContentWriter(repository, audit, users, clock),
             new ContentVersionRepository(database),
             marks,
             visits,
@@ -131,9 +134,9 @@ public final class WebNode implements AutoCloseable {
             notebookCache,
             parts,
             database,
-            catalog,
+            guard,
             coordination,
-            new People(meta));
+            users);
     this.reports =
         Reports.create(
             ports.gateway(),
@@ -142,10 +145,15 @@ public final class WebNode implements AutoCloseable {
             parts,
             database,
             coordination.jobs(),
+            guard,
             config.contentRecheckMillis());
     this.thumbnails =
         dashboards.thumbnails(
-            new DashboardLibrary(dashboardCache), catalog, reports.reader(), reports.writer());
+            new DashboardLibrary(dashboardCache),
+            catalog,
+            guard,
+            reports.reader(),
+            reports.writer());
     this.dashboardFiles =
         new DashboardFiles(
             new DashboardLibrary(dashboardCache),
@@ -169,7 +177,7 @@ public final class WebNode implements AutoCloseable {
         new GuestService(
             new GuestTokenRepository(database),
             new DashboardLibrary(dashboardCache),
-            meta,
+            users,
             audit,
             config.publicUrl(),
             clock);

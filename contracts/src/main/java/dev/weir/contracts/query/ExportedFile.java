@@ -10,4 +10,7 @@ package dev.weir.contracts.query;
  * @param expiresEpochMillis when it is deleted
  */
 public record ExportedFile(
-    String name, ExportFormat format, long bytes, long rows, long expiresEpochMillis) {}
+    String name, ExportFormat format, long bytes, long rows, long expiresEpochMillis) {
+  /** The field of an export job's result that holds the {@link OutputAccess} of its file. */
+  public static final String ACCESS_FIELD = "access";
+}

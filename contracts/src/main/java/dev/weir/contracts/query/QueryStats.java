@@ -19,7 +19,7 @@ import java.util.List;
  *     when it has ended
  * @param bytesFetched of the object store's, which were not on the node's disk yet; 0 when it has
  *     none in between, until the query has ended, and for the result cache
- * @param rowsTotal rows of all files of the pinned snapshots
+ * @param rowsTotal rows of all files of the pinned snapshots; 0 under a row filter, as is rowsRead
  * @param filesRead data files that were read
  * @param filesTotal data files of the pinned snapshots
  * @param percent of the work done, 0 to 100; -1 when unknown
@@ -43,4 +43,26 @@ public record QueryStats(
     int filesTotal,
     double percent,
     boolean truncated,
-    List<PinnedTable> tables) {}
+    List<PinnedTable> tables) {
+  /** These statistics without the row counts of the tables, which a row filter hides. */
+  public QueryStats withoutRowCounts() {
+    return new QueryStats(
+        cacheHit,
+        queuedMicros,
+        planMicros,
+        runMicros,
+        totalMicros,
+        cpuMicros,
+        rowsReturned,
+        bytesReturned,
+        0,
+        bytesRead,
+        bytesFetched,
+        0,
+        filesRead,
+        filesTotal,
+        percent,
+        truncated,
+        tables);
+  }
+}

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param error null unless the state is FAILED or CANCELLED
  * @param submittedEpochMillis when it came
  * @param warnings about a statement that succeeded, for its user to read; empty for most
+ * @param access the permissions behind its rows and error; null if an earlier version stored the
+ *     status. Not part of the REST API
  */
 public record QueryStatus(
     String id,
@@ -31,14 +33,15 @@ public record QueryStatus(
     QueryStats stats,
     ErrorBody.@Nullable Detail error,
     long submittedEpochMillis,
-    List<String> warnings) {
+    List<String> warnings,
+    @Nullable OutputAccess access) {
 
   /** A status that an earlier version stored has no warnings. */
   public QueryStatus {
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
   }
 
-  /** A status without warnings. */
+  /** A status without warnings, whose output is not stored. */
   public QueryStatus(
       String id,
       String sql,
@@ -61,6 +64,75 @@ public record QueryStatus(
         stats,
         error,
         submittedEpochMillis,
-        List.of());
+        List.of(),
+        null);
+  }
+
+  /** This status as that of a job, under whose id the result is stored. */
+  public QueryStatus ofJob(String jobId, long submitted) {
+    return new QueryStatus(
+        jobId,
+        sql,
+        principal,
+        origin,
+        state,
+        statementKind,
+        columns,
+        stats,
+        error,
+        submitted,
+        warnings,
+        access);
+  }
+
+  /** This status with another statement text and error. */
+  public QueryStatus withText(String shownSql, ErrorBody.@Nullable Detail shownError) {
+    return new QueryStatus(
+        id,
+        shownSql,
+        principal,
+        origin,
+        state,
+        statementKind,
+        columns,
+        stats,
+        shownError,
+        submittedEpochMillis,
+        warnings,
+        access);
+  }
+
+  /** This status for a viewer who may not see its output. */
+  public QueryStatus withoutOutput(ErrorBody.@Nullable Detail hiddenError) {
+    return new QueryStatus(
+        id,
+        sql,
+        principal,
+        origin,
+        state,
+        statementKind,
+        columns,
+        stats,
+        hiddenError,
+        submittedEpochMillis,
+        List.of(),
+        access);
+  }
+
+  /** This status with other permissions behind it. */
+  public QueryStatus withAccess(@Nullable OutputAccess replacement) {
+    return new QueryStatus(
+        id,
+        sql,
+        principal,
+        origin,
+        state,
+        statementKind,
+        columns,
+        stats,
+        error,
+        submittedEpochMillis,
+        warnings,
+        replacement);
   }
 }

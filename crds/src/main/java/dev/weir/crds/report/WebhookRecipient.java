@@ -2,6 +2,9 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
 import dev.weir.crds.Copies;
 import dev.weir.crds.reference.SecretKeyRef;
 import io.fabric8.generator.annotation.Default;
@@ -26,5 +29,21 @@ public record WebhookRecipient(
 
   public WebhookRecipient {
     type = Copies.orElse(type, WebhookType.JSON);
+  }
+
+  /**
+   * Secrets belong to the installation, so only an administrator's report may name one.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  public void requireUsableBy(Caller author) {
+    if (urlSecretRef != null && !author.admin()) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "Only a report that an administrator changed last may use urlSecretRef, and this one runs as "
+              + author.principal()
+              + ".",
+          "Give the webhook's URL in the field url, or ask an administrator to review and change the report.");
+    }
   }
 }

@@ -71,7 +71,7 @@ final class HistoryRepository {
       for (FinishedQuery query : queries) {
         insert.setString(1, query.caller().tenant());
         insert.setString(2, query.status().id());
-        insert.setString(3, query.status().principal());
+        insert.setString(3, query.caller().id());
         insert.setString(4, toJson(query.status()));
         insert.setString(5, query.caller().tenant());
         insert.setString(6, query.status().id());
@@ -120,13 +120,18 @@ final class HistoryRepository {
         : select(
             "tenant = ? AND principal = ? ORDER BY tenant DESC, principal DESC, id DESC LIMIT ?",
             caller.tenant(),
-            caller.principal(),
+            caller.id(),
             limit);
   }
 
   Optional<QueryStatus> find(String id, Caller caller) {
-    return select("tenant = ? AND id = ?", caller.tenant(), id).stream()
-        .filter(status -> caller.admin() || status.principal().equals(caller.principal()))
+    return select(
+            "tenant = ? AND id = ? AND (? OR principal = ?)",
+            caller.tenant(),
+            id,
+            caller.admin(),
+            caller.id())
+        .stream()
         .findFirst();
   }
 

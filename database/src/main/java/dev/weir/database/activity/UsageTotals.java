@@ -2,6 +2,7 @@ package dev.weir.database.activity;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
@@ -50,7 +51,7 @@ final class UsageTotals {
       return new Key(
           query.caller().tenant(),
           TimeUnit.MILLISECONDS.toDays(status.submittedEpochMillis()),
-          status.principal(),
+          query.caller().id(),
           status.origin().kind().name(),
           query.cluster());
     }
@@ -102,7 +103,7 @@ final class UsageTotals {
             + " ORDER BY used_day DESC, principal, origin, cluster_name",
         row ->
             new QueryUsage(
-                row.getString(1),
+                Ids.name(row.getString(1)),
                 Origin.Kind.valueOf(row.getString(2)),
                 row.getString(3),
                 LocalDate.ofEpochDay(row.getLong(4)),
@@ -115,7 +116,7 @@ final class UsageTotals {
                 row.getLong(11)),
         caller.tenant(),
         caller.admin(),
-        caller.principal());
+        caller.id());
   }
 
   /** Deletes the days that are past the retention. */

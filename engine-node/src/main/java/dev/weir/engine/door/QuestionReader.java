@@ -56,12 +56,20 @@ final class QuestionReader {
   }
 
   static Caller caller(CallerName name) {
-    return new Caller(
-        name.getTenant(),
-        name.getPrincipal(),
-        name.getDisplayName(),
-        List.copyOf(name.getRolesList()),
-        name.getAdmin());
+    List<String> roles = List.copyOf(name.getRolesList());
+    return name.getId().isEmpty()
+        ? new Caller(
+            name.getTenant(), name.getPrincipal(), name.getDisplayName(), roles, name.getAdmin())
+        : new Caller(
+            name.getTenant(),
+            name.getPrincipal(),
+            name.getDisplayName(),
+            roles,
+            name.getAdmin(),
+            name.getId(),
+            name.getRoleRevisionsMap(),
+            List.copyOf(name.getLimitedByList()),
+            "");
   }
 
   private static Origin origin(Source source) {

@@ -36,7 +36,9 @@ public final class Explanation {
       List<ResultColumn> columns,
       boolean usesNumbers) {
     List<TableRead> tables = bytesRead.tables(plan);
-    List<String> lines = new PlanText(tables, null, columns, usesNumbers).write(shape(planJson));
+    List<String> lines =
+        new PlanText(tables, null, columns, usesNumbers, plan.resolution().hasRowFilter())
+            .write(shape(planJson));
     addTables(lines, tables, plan);
     return lines;
   }
@@ -50,9 +52,12 @@ public final class Explanation {
       boolean usesNumbers) {
     List<TableRead> tables = bytesRead.tables(plan);
     List<String> lines =
-        new PlanText(tables, bytesRead, columns, usesNumbers)
+        new PlanText(tables, bytesRead, columns, usesNumbers, plan.resolution().hasRowFilter())
             .write(PlanShape.of(PlanNode.of(profile.plan())));
     addTables(lines, tables, plan);
+    if (plan.resolution().hasRowFilter()) {
+      return lines;
+    }
     JsonNode query = profile.root().path("query");
     lines.add(
         String.format(
@@ -81,7 +86,9 @@ public final class Explanation {
   }
 
   private static void addTables(List<String> lines, List<TableRead> tables, StatementPlan plan) {
-    List<String> read = new ArrayList<>(tables.stream().map(TableRead::line).toList());
+    List<String> read =
+        new ArrayList<>(
+            tables.stream().map(table -> table.line(plan.resolution().hasRowFilter())).toList());
     plan.hot()
         .forEach(
             (key, scan) -> {
@@ -95,6 +102,9 @@ public final class Explanation {
     if (!read.isEmpty()) {
       lines.add("Tables:");
       read.forEach(line -> lines.add("  " + line));
+    }
+    if (plan.resolution().hasRowFilter()) {
+      lines.add("Row counts are hidden, because a row filter applies.");
     }
   }
 }

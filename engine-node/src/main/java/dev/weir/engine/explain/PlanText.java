@@ -20,6 +20,7 @@ final class PlanText {
   private final @Nullable BytesRead bytesRead;
   private final List<ResultColumn> columns;
   private final boolean numbers;
+  private final boolean rowCountsHidden;
   private boolean top = true;
 
   /**
@@ -27,12 +28,15 @@ final class PlanText {
    * @param bytesRead counts what was read, null when it did not run
    * @param columns of its result
    * @param numbers whether {@code range} is Weir's {@code numbers}, and its column {@code number}
+   * @param rowCountsHidden whether a row filter applies
    */
   PlanText(
       Collection<TableRead> tables,
       @Nullable BytesRead bytesRead,
       List<ResultColumn> columns,
-      boolean numbers) {
+      boolean numbers,
+      boolean rowCountsHidden) {
+    this.rowCountsHidden = rowCountsHidden;
     this.scans = new Scans(tables);
     this.bytesRead = bytesRead;
     this.columns = columns;
@@ -144,8 +148,7 @@ final class PlanText {
     return counted < 0 ? read.bytes(used) : counted;
   }
 
-  private static String source(
-      String partitions, Map<String, String> schema, long rows, long bytes) {
+  private String source(String partitions, Map<String, String> schema, long rows, long bytes) {
     return "ReadDataSource: scan partitions: ["
         + partitions
         + "], scan schema: ["
@@ -153,7 +156,7 @@ final class PlanText {
             .map(column -> column.getKey() + ":" + column.getValue())
             .collect(Collectors.joining(", "))
         + "], statistics: [read_rows: "
-        + rows
+        + (rowCountsHidden ? "hidden" : Long.toString(rows))
         + ", read_bytes: "
         + bytes
         + "]";
@@ -179,8 +182,8 @@ final class PlanText {
         : text;
   }
 
-  private static String measured(PlanNode node) {
-    return node.rows() < 0
+  private String measured(PlanNode node) {
+    return rowCountsHidden || node.rows() < 0
         ? ""
         : String.format(
             Locale.ROOT, " (rows=%d, %.2f ms)", node.rows(), node.seconds() * MILLIS_PER_SECOND);

@@ -121,7 +121,7 @@ record TableRead(
   }
 
   /** One line for the list of tables. */
-  String line() {
+  String line(boolean rowCountsHidden) {
     return table.name()
         + ": snapshot="
         + (table.snapshot() == null ? "none" : table.snapshot().snapshotId())
@@ -129,10 +129,7 @@ record TableRead(
         + planned.files().size()
         + "/"
         + planned.filesTotal()
-        + ", rows="
-        + rows()
-        + "/"
-        + planned.rowsTotal()
+        + (rowCountsHidden ? "" : ", rows=" + rows() + "/" + planned.rowsTotal())
         + ", bytes="
         + planned.files().stream().mapToLong(DataFile::fileSizeInBytes).sum()
         + "/"

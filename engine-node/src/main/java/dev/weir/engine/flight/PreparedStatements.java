@@ -116,7 +116,7 @@ final class PreparedStatements {
     }
 
     private boolean belongsTo(Caller caller) {
-      return owner.tenant().equals(caller.tenant()) && owner.principal().equals(caller.principal());
+      return owner.tenant().equals(caller.tenant()) && owner.id().equals(caller.id());
     }
   }
 }

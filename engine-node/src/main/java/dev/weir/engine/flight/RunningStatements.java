@@ -112,7 +112,7 @@ final class RunningStatements {
     }
 
     private boolean belongsTo(Caller other) {
-      return caller.tenant().equals(other.tenant()) && caller.principal().equals(other.principal());
+      return caller.tenant().equals(other.tenant()) && caller.id().equals(other.id());
     }
 
     private boolean isCancellableBy(Caller other) {

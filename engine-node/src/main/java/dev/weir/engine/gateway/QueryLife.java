@@ -112,7 +112,7 @@ final class QueryLife implements AutoCloseable {
     QueryContext context = query.context();
     query.kind(statement.mode() == Dialect.Mode.RUN ? "SELECT" : "EXPLAIN");
     Resolution resolution = resolve(query, statement);
-    query.meter().tables(resolution.pinned());
+    query.resolved(resolution);
     if (statement.mode() == Dialect.Mode.RUN) {
       query.use().reads(resolution);
     }

@@ -105,8 +105,7 @@ final class QueryRegistry {
 
   private static boolean mayKnow(TrackedQuery query, Caller caller) {
     Caller owner = query.context().caller();
-    return owner.tenant().equals(caller.tenant())
-        && (caller.admin() || owner.principal().equals(caller.principal()));
+    return owner.tenant().equals(caller.tenant()) && caller.isAdminOr(owner.id());
   }
 
   void clear() {

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
@@ -10,6 +11,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.lineage.StatementUse;
 import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.resolve.Resolution;
 import dev.weir.engine.result.StoredResult;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,6 +45,8 @@ final class TrackedQuery implements QueryHandle {
   private final Consumer<QueryStatus> ended;
 
   private volatile QueryState state = QueryState.QUEUED;
+  private volatile OutputAccess access;
+  private volatile boolean rowCountsHidden;
   private volatile @Nullable String kind;
   private volatile List<ResultColumn> columns = List.of();
   private volatile @Nullable WeirException failure;
@@ -77,6 +81,7 @@ final class TrackedQuery implements QueryHandle {
     this.use = use;
     this.stopper = stopper;
     this.ended = ended;
+    this.access = OutputAccess.personal(context.caller());
     String sql = context.request().sql();
     this.shownSql = sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX);
   }
@@ -117,6 +122,13 @@ final class TrackedQuery implements QueryHandle {
     kind = statementKind;
   }
 
+  /** From here on, the rows and errors depend on these relations instead of on the user. */
+  void resolved(Resolution resolution) {
+    access = resolution.access(context.caller());
+    rowCountsHidden = resolution.hasRowFilter();
+    meter.tables(resolution.pinned());
+  }
+
   void columns(List<ResultColumn> known) {
     columns = known;
   }
@@ -145,7 +157,7 @@ final class TrackedQuery implements QueryHandle {
 
   private void finish(QueryState last) {
     meter.ended();
-    ended.accept(status(last));
+    ended.accept(Credentials.redactError(status(last), shownSql));
     state = last;
     tell();
     listeners.clear();
@@ -191,18 +203,20 @@ final class TrackedQuery implements QueryHandle {
   private QueryStatus status(QueryState now) {
     WeirException e = failure;
     ErrorBody.Detail error = now.isFinal() && e != null ? ErrorBody.of(e, id()).error() : null;
+    QueryStats stats = meter.stats();
     return new QueryStatus(
         id(),
-        shownSql,
+        Credentials.redact(shownSql, kind, now),
         context.caller().principal(),
         context.origin(),
         now,
         kind,
         columns,
-        meter.stats(),
+        rowCountsHidden ? stats.withoutRowCounts() : stats,
         error,
         context.submitted().toEpochMilli(),
-        now == QueryState.SUCCEEDED ? warnings : List.of());
+        now == QueryState.SUCCEEDED ? warnings : List.of(),
+        access);
   }
 
   @Override

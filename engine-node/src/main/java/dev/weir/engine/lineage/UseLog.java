@@ -59,7 +59,7 @@ public final class UseLog {
           new TableUse(
               ++last,
               caller.tenant(),
-              caller.principal(),
+              caller.id(),
               status.origin(),
               sql,
               now,

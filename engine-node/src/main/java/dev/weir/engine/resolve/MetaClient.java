@@ -25,7 +25,10 @@ public final class MetaClient implements RelationSource {
   @Override
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveRequest.Builder request =
-        ResolveRequest.newBuilder().setTenant(caller.tenant()).setPrincipal(caller.principal());
+        ResolveRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .addAllLimitedBy(caller.limitedBy());
     names.forEach(name -> request.addNames(name.toProto()));
     return call(() -> stub.resolve(request.build()));
   }
@@ -38,6 +41,7 @@ public final class MetaClient implements RelationSource {
                 ListRelationsRequest.newBuilder()
                     .setTenant(caller.tenant())
                     .setPrincipal(caller.principal())
+                    .addAllLimitedBy(caller.limitedBy())
                     .build()));
   }
 

@@ -9,6 +9,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedView;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.iceberg.TableMetadata;
@@ -101,7 +103,9 @@ public final class RelationResolver {
       unfolding.unfold(statement);
       if (unfolding.missing.isEmpty()) {
         closures.put(closureKey, Set.copyOf(unfolding.used));
-        Resolution resolution = new Resolution(unfolding.relations, general, unfolding.names);
+        Resolution resolution =
+            new Resolution(
+                unfolding.relations, general, unfolding.names, List.copyOf(unfolding.sources));
         ViewCycles.check(resolution, limits.viewDepthMax());
         return resolution;
       }
@@ -124,6 +128,7 @@ public final class RelationResolver {
     private final Map<RelationKey, ResolvedRelation> relations = new LinkedHashMap<>();
     private final Map<RelationName, RelationName> names = new LinkedHashMap<>();
     private final Set<RelationName> missing = new LinkedHashSet<>();
+    private final Set<OutputAccess.Source> sources = new LinkedHashSet<>();
     private final Set<RelationName> used = new LinkedHashSet<>();
 
     Unfolding(
@@ -174,6 +179,7 @@ public final class RelationResolver {
         return;
       }
       authorise(relation, written, reference, scope);
+      sources.add(OutputAccess.Source.of(relation));
       RelationName name = RelationName.of(relation.getName());
       names.put(written, name);
       used.add(written);

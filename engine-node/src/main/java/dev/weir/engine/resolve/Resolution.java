@@ -1,5 +1,7 @@
 package dev.weir.engine.resolve;
 
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedSchemaView;
@@ -19,15 +21,29 @@ import org.jspecify.annotations.Nullable;
  * @param relations by what the statement, or a view behind it, calls them
  * @param general the pin of tables that the statement does not pin itself
  * @param spellings the catalog's name for each name as a reference writes it
+ * @param sources the relations as the catalog identifies them, for {@link #access}
  */
 public record Resolution(
     Map<RelationKey, ResolvedRelation> relations,
     Pin general,
-    Map<RelationName, RelationName> spellings) {
+    Map<RelationName, RelationName> spellings,
+    List<OutputAccess.Source> sources) {
 
   /** For references that are all spelled as in the catalog. */
   public Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
-    this(relations, general, Map.of());
+    this(relations, general, Map.of(), List.of());
+  }
+
+  /** The permissions behind the rows and errors of the statement. */
+  public OutputAccess access(Caller caller) {
+    return new OutputAccess(
+        sources, schemaRows() == null ? null : OutputAccess.personal(caller).producer());
+  }
+
+  /** Whether a row filter applies, which must also hide the row counts of the tables. */
+  public boolean hasRowFilter() {
+    return relations.values().stream()
+        .anyMatch(relation -> relation.policy().getRowFiltersCount() > 0);
   }
 
   /** The key of a reference in a query with that default namespace and pin. */

@@ -1,6 +1,7 @@
 package dev.weir.engine.server;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -53,6 +54,8 @@ final class StatusEvents implements StreamingOutput {
 
   private static String event(QueryStatus status) throws IOException {
     // JSON has no line breaks outside of its strings, and escapes those inside.
-    return "event: status\ndata: " + JSON.writeValueAsString(status) + "\n\n";
+    return "event: status\ndata: "
+        + JSON.writeValueAsString(JSON.<ObjectNode>valueToTree(status).without("access"))
+        + "\n\n";
   }
 }

@@ -113,7 +113,7 @@ public final class UploadFolder {
     }
     return Optional.ofNullable(uploads.get(reference.substring(REFERENCE_PREFIX.length())))
         .filter(upload -> upload.owner().tenant().equals(caller.tenant()))
-        .filter(upload -> upload.owner().principal().equals(caller.principal()));
+        .filter(upload -> upload.owner().id().equals(caller.id()));
   }
 
   /** Deletes it. Nothing happens when it is gone already. */

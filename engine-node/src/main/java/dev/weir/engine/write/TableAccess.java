@@ -2,15 +2,12 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
-import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
-import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.query.QueryContext;
@@ -19,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +59,7 @@ public final class TableAccess {
                         ResolveRequest.newBuilder()
                             .setTenant(context.caller().tenant())
                             .setPrincipal(context.caller().principal())
+                            .addAllLimitedBy(context.caller().limitedBy())
                             .addNames(toProto(full))
                             .build()))
             .getRelations(0);
@@ -80,7 +77,8 @@ public final class TableAccess {
     ListRelationsRequest.Builder request =
         ListRelationsRequest.newBuilder()
             .setTenant(caller.tenant())
-            .setPrincipal(caller.principal());
+            .setPrincipal(caller.principal())
+            .addAllLimitedBy(caller.limitedBy());
     if (namespace != null) {
       request.addAllNamespace(Arrays.asList(namespace.levels()));
     }
@@ -136,33 +134,26 @@ public final class TableAccess {
     if (caller.admin()) {
       return;
     }
-    List<Role> roles =
-        meta.call(
-                stub ->
-                    stub.listRoles(
-                        ListRolesRequest.newBuilder().setTenant(caller.tenant()).build()))
-            .getRolesList();
+    // No relation has the empty name, so only grants on namespaces cover it.
+    ResolveRequest request =
+        ResolveRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .addAllLimitedBy(caller.limitedBy())
+            .addNames(TableName.newBuilder().addAllNamespace(List.of(namespace.levels())))
+            .build();
     boolean granted =
-        roles.stream()
-            .filter(role -> caller.roles().contains(role.getName()))
-            .flatMap(role -> role.getGrantsList().stream())
-            .filter(grant -> grant.getPrivilegesList().contains(Privilege.CREATE))
-            .anyMatch(grant -> covers(grant, namespace));
+        meta.call(stub -> stub.resolve(request))
+            .getRelations(0)
+            .getPolicy()
+            .getPrivilegesList()
+            .contains(Privilege.CREATE);
     if (!granted) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           caller.principal() + " may not CREATE in the namespace " + namespace,
           "Ask an administrator: GRANT CREATE ON NAMESPACE " + namespace + " TO ROLE ….");
     }
-  }
-
-  /** A grant on a namespace covers everything below it. */
-  private static boolean covers(Grant grant, Namespace namespace) {
-    List<String> levels = List.of(namespace.levels());
-    return grant.getObject().equals("*")
-        || IntStream.rangeClosed(1, levels.size())
-            .mapToObj(depth -> grantObject(levels.subList(0, depth)))
-            .anyMatch(grant.getObject()::equals);
   }
 
   /** PERMISSION_DENIED unless the caller is an administrator. */

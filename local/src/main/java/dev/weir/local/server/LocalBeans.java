@@ -2,6 +2,7 @@ package dev.weir.local.server;
 
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.FileUploads;
@@ -19,6 +20,7 @@ import dev.weir.web.background.BackgroundGateway;
 import dev.weir.web.background.Exports;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.history.HistoryGateway;
+import dev.weir.web.output.GuardedGateway;
 import io.prometheus.client.CollectorRegistry;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -68,16 +70,22 @@ public class LocalBeans {
   @Singleton
   QueryGateway gateway(ProcessParts parts) {
     MetadataComponent metadata = parts.metadata();
-    return new BackgroundGateway(
-        new HistoryGateway(parts.gateway(), metadata.history()),
-        () -> metadata.coordination().jobs(),
-        parts::store);
+    return new GuardedGateway(
+        new BackgroundGateway(
+            new HistoryGateway(parts.gateway(), metadata.history()),
+            () -> metadata.coordination().jobs(),
+            parts::store),
+        new OutputGuard(parts.meta()));
   }
 
   @Produces
   @Singleton
   Exports exports(QueryGateway gateway, ProcessParts parts) {
-    return new Exports(gateway, () -> parts.metadata().coordination().jobs(), parts::store);
+    return new Exports(
+        gateway,
+        new OutputGuard(parts.meta()),
+        () -> parts.metadata().coordination().jobs(),
+        parts::store);
   }
 
   @Produces

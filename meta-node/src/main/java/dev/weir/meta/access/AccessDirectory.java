@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.Keys;
 import dev.weir.meta.state.StateStore;
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +48,7 @@ public final class AccessDirectory {
   private final Map<ByteBuffer, TokenOwner> owners = new ConcurrentHashMap<>();
   private final Map<SubjectKey, Subject> subjects = new ConcurrentHashMap<>();
 
-  private record TokenOwner(String tenant, String principal, long expiresMillis) {}
+  private record TokenOwner(String tenant, String tokenId, String principal, long expiresMillis) {}
 
   private record SubjectKey(String tenant, String principal) {}
 
@@ -81,7 +83,10 @@ public final class AccessDirectory {
                 "the token is unknown, revoked or expired",
                 "Ask an administrator for a new one; on a laptop, ./weir token prints it.");
           }
-          return subject(view, owner.tenant(), owner.principal());
+          Subject subject = subject(view, owner.tenant(), owner.principal());
+          return new Subject(
+              subject.principal().toBuilder().setTokenId(owner.tokenId()).build(),
+              subject.grants());
         });
   }
 
@@ -105,7 +110,11 @@ public final class AccessDirectory {
               .value();
       TokenRecord record = TokenRecord.parseFrom(stored);
       TokenOwner owner =
-          new TokenOwner(token.getTenant(), record.getPrincipal(), record.getExpiresMillis());
+          new TokenOwner(
+              token.getTenant(),
+              token.getTokenId(),
+              record.getPrincipal(),
+              record.getExpiresMillis());
       keep(owners, hash, owner);
       return owner;
     } catch (InvalidProtocolBufferException e) {
@@ -149,6 +158,26 @@ public final class AccessDirectory {
     }
   }
 
+  /**
+   * The principal and the users whose permissions limit it.
+   *
+   * @throws WeirException UNAUTHENTICATED when one of them does not exist
+   */
+  public EffectiveAccess access(
+      StateView view, String tenant, String principal, List<String> limitedBy) {
+    List<Subject> subjects = new ArrayList<>();
+    subjects.add(subject(view, tenant, principal));
+    for (String id : limitedBy) {
+      Subject limit = subject(view, tenant, Ids.name(id));
+      if (!limit.principal().getId().equals(id)) {
+        throw new WeirException(
+            ErrorCode.UNAUTHENTICATED, "the user '" + Ids.name(id) + "' was dropped");
+      }
+      subjects.add(limit);
+    }
+    return new EffectiveAccess(subjects);
+  }
+
   /** Somebody without a name, who may do what one role may; null without that role. */
   private @Nullable Subject role(StateView view, SubjectKey key) {
     String name = key.principal().substring(Caller.ROLE_PREFIX.length());
@@ -157,16 +186,19 @@ public final class AccessDirectory {
       return null;
     }
     try {
+      RoleRecord role = RoleRecord.parseFrom(found.value());
+      String roleId = Ids.of(name, role.getGeneration());
       Subject subject =
           new Subject(
               Principal.newBuilder()
                   .setTenant(key.tenant())
                   .setName(key.principal())
+                  .setId(Caller.ROLE_PREFIX + roleId)
+                  .setDisplayName("Guest")
                   .addRoles(name)
+                  .putRoleRevisions(roleId, role.getRevision())
                   .build(),
-              RoleRecord.parseFrom(found.value()).getGrantsList().stream()
-                  .map(grant -> grant(name, grant))
-                  .toList());
+              role.getGrantsList().stream().map(grant -> grant(name, grant)).toList());
       keep(subjects, key, subject);
       return subject;
     } catch (InvalidProtocolBufferException e) {
@@ -178,12 +210,14 @@ public final class AccessDirectory {
       StateView view, String tenant, String principal, PrincipalRecord record)
       throws InvalidProtocolBufferException {
     List<String> roles = new ArrayList<>();
+    Map<String, Long> revisions = new HashMap<>();
     List<RoleGrant> grants = new ArrayList<>();
     for (StateView.Entry entry : view.scan(Keys.roles(tenant), FROM_FIRST, ROLES_MAX)) {
       RoleRecord role = RoleRecord.parseFrom(entry.value().value());
       if (role.getMembersList().contains(principal)) {
         String name = Keys.nameOf(entry.key());
         roles.add(name);
+        revisions.put(Ids.of(name, role.getGeneration()), role.getRevision());
         role.getGrantsList().forEach(grant -> grants.add(grant(name, grant)));
       }
     }
@@ -194,6 +228,8 @@ public final class AccessDirectory {
             .setDisplayName(record.getDisplayName())
             .setAdmin(record.getAdmin())
             .addAllRoles(roles)
+            .setId(Ids.of(principal, record.getGeneration()))
+            .putAllRoleRevisions(revisions)
             .build(),
         grants);
   }

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What a grant is about: everything ({@code *}), a namespace ({@code sales}, {@code sales.eu}) or a
@@ -82,6 +83,19 @@ public record ObjectName(List<String> levels) {
         ErrorCode.BAD_REQUEST,
         "a grant names its object as *, namespace or namespace.table, not as '" + text + "'",
         "Quote a level that holds a dot: sales.\"a.b\".");
+  }
+
+  /** The name as {@link #parse} reads it. */
+  public String text() {
+    return levels.isEmpty()
+        ? "*"
+        : levels.stream()
+            .map(
+                level ->
+                    level.equals("*") || level.contains(".") || level.contains("\"")
+                        ? '"' + level.replace("\"", "\"\"") + '"'
+                        : level)
+            .collect(Collectors.joining("."));
   }
 
   /** Whether a grant on this covers {@code object}: a namespace or a relation in it. */

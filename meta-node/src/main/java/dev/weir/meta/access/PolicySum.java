@@ -53,6 +53,38 @@ public final class PolicySum {
             .putAllColumnMasks(columnMasks(shown)));
   }
 
+  /**
+   * What both policies allow: their common privileges, the rows that both show, and every mask. A
+   * column that they mask differently is NULL.
+   */
+  public static Policy intersect(Policy first, Policy second) {
+    Policy.Builder both = Policy.newBuilder();
+    first.getPrivilegesList().stream()
+        .filter(second.getPrivilegesList()::contains)
+        .forEach(both::addPrivileges);
+    if (first.getRowFiltersCount() == 0
+        || first.getRowFiltersList().equals(second.getRowFiltersList())) {
+      both.addAllRowFilters(second.getRowFiltersList());
+    } else if (second.getRowFiltersCount() == 0) {
+      both.addAllRowFilters(first.getRowFiltersList());
+    } else {
+      both.addRowFilters(anyOf(first) + " AND " + anyOf(second));
+    }
+    Map<String, String> masks = new TreeMap<>(first.getColumnMasksMap());
+    second
+        .getColumnMasksMap()
+        .forEach(
+            (column, mask) ->
+                masks.merge(column, mask, (one, other) -> one.equals(other) ? one : "NULL"));
+    return withHash(both.putAllColumnMasks(masks));
+  }
+
+  /** The line break ends a comment in a filter. */
+  private static String anyOf(Policy policy) {
+    return policy.getRowFiltersList().stream()
+        .collect(Collectors.joining("\n) OR (", "((", "\n))"));
+  }
+
   /** Nothing but those privileges. */
   public static Policy ofPrivileges(Collection<Privilege> privileges) {
     return withHash(Policy.newBuilder().addAllPrivileges(new TreeSet<>(privileges)));

@@ -7,6 +7,7 @@ import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.NamespaceRecord;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.meta.state.v1.RoleRecord;
 import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -38,6 +39,11 @@ public final class CatalogRecords {
   /** What an entry of a scan over relations holds. */
   public static RelationRecord relationOf(StateView.Entry entry) {
     return parse(entry.value().value(), RelationRecord.parser());
+  }
+
+  /** The role in an entry of a scan over roles. */
+  static RoleRecord roleOf(StateView.Entry entry) {
+    return parse(entry.value().value(), RoleRecord.parser());
   }
 
   private static <T> @Nullable Versioned<T> parse(

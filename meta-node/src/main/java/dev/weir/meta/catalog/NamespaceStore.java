@@ -73,8 +73,7 @@ public final class NamespaceStore {
     byte[] key = CatalogKeys.namespace(context.tenant(), namespace);
     List<String> levels = List.of(namespace.levels());
     commit(
-        context
-            .write()
+        BoundGrants.drop(context.write(), context, levels)
             .changesCatalog()
             .requireUnchanged(
                 key,

@@ -142,6 +142,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
                     new CommitFailedException(
                         "Cannot drop: %s was changed concurrently", identifier))
             .delete(key);
+    BoundGrants.drop(write, context, BoundGrants.levels(identifier));
     commit(
         purge ? write.put(Keys.purge(found.value().getMetadataLocation()), found.value()) : write);
   }
@@ -171,8 +172,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
     byte[] source = CatalogKeys.relation(context.tenant(), from);
     byte[] target = CatalogKeys.relation(context.tenant(), to);
     commit(
-        context
-            .write()
+        BoundGrants.rename(context.write(), context, from, to)
             .changesCatalog()
             .requirePresent(
                 CatalogKeys.namespace(context.tenant(), to.namespace()),

@@ -56,6 +56,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private final AccessDirectory directory;
   private final Resolver resolver;
   private final PrincipalStore principals;
+  private final TokenStore tokens;
   private final RoleStore roles;
 
   private final NodeStore nodes;
@@ -67,6 +68,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       AccessDirectory directory,
       Resolver resolver,
       PrincipalStore principals,
+      TokenStore tokens,
       RoleStore roles,
       NodeStore nodes,
       SettingsStore settings,
@@ -74,6 +76,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     this.directory = directory;
     this.resolver = resolver;
     this.principals = principals;
+    this.tokens = tokens;
     this.roles = roles;
 
     this.nodes = nodes;
@@ -137,22 +140,24 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       ListPrincipalsRequest request, StreamObserver<ListPrincipalsResponse> out) {
     answer(
         out,
-        () ->
-            ListPrincipalsResponse.newBuilder()
+        () -> {
+          ListPrincipalsResponse.Builder response = ListPrincipalsResponse.newBuilder();
+          if (request.getName().isEmpty()) {
+            response
                 .addAllPrincipals(principals.list(request.getTenant()))
-                .build());
+                .addAllFormerNames(principals.listFormerNames(request.getTenant()));
+          } else {
+            principals
+                .find(request.getTenant(), request.getName())
+                .ifPresent(response::addPrincipals);
+          }
+          return response.build();
+        });
   }
 
   @Override
   public void createToken(CreateTokenRequest request, StreamObserver<CreateTokenResponse> out) {
-    answer(
-        out,
-        () ->
-            principals.createToken(
-                request.getTenant(),
-                request.getPrincipal(),
-                request.getLifetimeSeconds(),
-                request.getLabel()));
+    answer(out, () -> tokens.createToken(request));
   }
 
   @Override
@@ -160,7 +165,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     answer(
         out,
         () -> {
-          principals.revokeToken(request.getTenant(), request.getTokenId());
+          tokens.revokeToken(request.getTenant(), request.getTokenId(), request.getCallerTokenId());
           return RevokeTokenResponse.getDefaultInstance();
         });
   }
@@ -171,7 +176,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
         out,
         () ->
             ListTokensResponse.newBuilder()
-                .addAllTokens(principals.listTokens(request.getTenant()))
+                .addAllTokens(tokens.listTokens(request.getTenant()))
                 .build());
   }
 
@@ -204,7 +209,11 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   public void listRoles(ListRolesRequest request, StreamObserver<ListRolesResponse> out) {
     answer(
         out,
-        () -> ListRolesResponse.newBuilder().addAllRoles(roles.list(request.getTenant())).build());
+        () ->
+            ListRolesResponse.newBuilder()
+                .addAllRoles(roles.list(request.getTenant()))
+                .putAllNextIds(roles.listNextIds(request.getTenant()))
+                .build());
   }
 
   @Override

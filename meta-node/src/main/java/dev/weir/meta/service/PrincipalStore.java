@@ -1,13 +1,9 @@
 package dev.weir.meta.service;
 
-import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.meta.access.AccessDirectory;
-import dev.weir.meta.access.Tokens;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.Keys;
@@ -16,37 +12,22 @@ import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.RoleRecord;
-import dev.weir.meta.state.v1.TokenPointer;
-import dev.weir.meta.state.v1.TokenRecord;
-import java.time.Clock;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.Set;
 
-/** Principals and their tokens; each change is one log entry. Thread-safe. */
+/** Users; each change is one log entry. Thread-safe. */
 public final class PrincipalStore {
-  /** Tokens of one tenant. */
-  public static final int TOKENS_MAX = 100_000;
-
-  /** Tokens of one principal, so that none can use up what the tenant has. */
-  public static final int TOKENS_EACH_MAX = 1_000;
-
-  private static final int LABEL_LENGTH_MAX = 255;
   private static final int PRINCIPALS_MAX = 100_000;
-
-  /** Expired tokens that go with one write, so that no log entry grows large. */
-  private static final int SWEPT_MAX = 1_000;
-
+  private static final String BUILT_IN_ADMIN = "admin";
   private static final byte[] FROM_FIRST = {};
 
   private final MetaLog log;
   private final AccessDirectory directory;
-  private final Clock clock;
 
-  /** Over the log; {@code clock} dates new tokens. */
-  public PrincipalStore(MetaLog log, AccessDirectory directory, Clock clock) {
+  public PrincipalStore(MetaLog log, AccessDirectory directory) {
     this.log = log;
     this.directory = directory;
-    this.clock = clock;
   }
 
   /**
@@ -58,29 +39,41 @@ public final class PrincipalStore {
     String tenant = principal.getTenant();
     String name = Names.check("principal", principal.getName());
     requireRolesUnchanged(principal);
-    byte[] key = Keys.principal(tenant, name);
+    var unused =
+        Overtaken.retry(
+            "the user '" + name + "'",
+            () -> log.read(view -> prepare(view, principal, onlyNew)).commit(log));
+    return directory.subject(tenant, name).principal();
+  }
+
+  private static ConditionalWrite prepare(StateView view, Principal principal, boolean onlyNew) {
+    String tenant = principal.getTenant();
+    byte[] key = Keys.principal(tenant, principal.getName());
+    byte[] former = Keys.formerUser(tenant, principal.getName());
+    Versioned<byte[]> found = view.find(key);
+    if (found != null && onlyNew) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "there is a principal '" + principal.getName() + "' already",
+          "Choose another name.");
+    }
     ConditionalWrite write =
         ConditionalWrite.of(tenant)
             .changesAccess()
             .requirePresent(Keys.tenant(tenant), () -> noTenant(tenant));
-    if (onlyNew) {
-      write.requireAbsent(
-          key,
-          () ->
-              new WeirException(
-                  ErrorCode.ALREADY_EXISTS,
-                  "there is a principal '" + name + "' already",
-                  "Choose another name."));
+    Overtaken.unlessUnchanged(write, key, found);
+    Overtaken.unlessUnchanged(write, former, view.find(former));
+    PrincipalRecord.Builder record =
+        PrincipalRecord.newBuilder()
+            .setDisplayName(principal.getDisplayName())
+            .setAdmin(principal.getAdmin());
+    // The built-in administrator keeps generation 0: maintenance jobs refer to it by that id.
+    if (found != null) {
+      record.setGeneration(Records.parse(found.value(), PrincipalRecord.parser()).getGeneration());
+    } else if (!principal.getAdmin() || !principal.getName().equals(BUILT_IN_ADMIN)) {
+      record.setGeneration(FormerNames.nextGeneration(view, former));
     }
-    write
-        .put(
-            key,
-            PrincipalRecord.newBuilder()
-                .setDisplayName(principal.getDisplayName())
-                .setAdmin(principal.getAdmin())
-                .build())
-        .commit(log);
-    return directory.subject(tenant, name).principal();
+    return write.put(key, record.build());
   }
 
   /** Membership is written in one place, the role. */
@@ -112,7 +105,8 @@ public final class PrincipalStore {
         log.read(
             view -> {
               Versioned<byte[]> access = view.find(Keys.accessVersion(tenant));
-              if (access == null || view.find(key) == null) {
+              Versioned<byte[]> found = view.find(key);
+              if (access == null || found == null) {
                 throw noPrincipal(tenant, name);
               }
               // No token may be made, nor role joined, between this look and the deletion.
@@ -121,22 +115,17 @@ public final class PrincipalStore {
                       .changesAccess()
                       .requireUnchanged(
                           Keys.accessVersion(tenant), access.changedAt(), PrincipalStore::conflict)
-                      .delete(key);
-              deleteTokens(view, tenant, name, deletion);
+                      .delete(key)
+                      .put(
+                          Keys.formerUser(tenant, name),
+                          FormerNames.record(
+                              Records.parse(found.value(), PrincipalRecord.parser())
+                                  .getGeneration()));
+              TokenStore.revokeAll(view, tenant, name, deletion);
               leaveRoles(view, tenant, name, deletion);
               return deletion;
             });
     write.commit(log);
-  }
-
-  private static void deleteTokens(
-      StateView view, String tenant, String principal, ConditionalWrite deletion) {
-    for (StateView.Entry entry : view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)) {
-      TokenRecord token = Records.parse(entry, TokenRecord.parser());
-      if (token.getPrincipal().equals(principal)) {
-        deletion.delete(entry.key()).delete(Keys.tokenByHash(token.getHash().toByteArray()));
-      }
-    }
   }
 
   private static void leaveRoles(
@@ -152,6 +141,23 @@ public final class PrincipalStore {
     }
   }
 
+  /** The user or guest principal of that name. */
+  public Optional<Principal> find(String tenant, String name) {
+    try {
+      return Optional.of(directory.subject(tenant, name).principal());
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.UNAUTHENTICATED) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** The names of dropped users and of removed role members. */
+  public Set<String> listFormerNames(String tenant) {
+    return log.read(view -> FormerNames.list(view, Keys.formerUsers(tenant))).keySet();
+  }
+
   /** All principals, by name. */
   public List<Principal> list(String tenant) {
     return log.read(
@@ -160,135 +166,6 @@ public final class PrincipalStore {
                 .map(entry -> directory.subject(view, tenant, Keys.nameOf(entry.key())))
                 .map(subject -> subject.principal())
                 .toList());
-  }
-
-  /**
-   * Makes a token and hands it out, for the only time. Tokens that have expired make room for it.
-   *
-   * @param lifetimeSeconds 0: it does not expire
-   * @throws WeirException RESOURCE_NOT_FOUND without such a principal; BAD_REQUEST for a label or
-   *     lifetime beyond the limits, and when there are as many tokens as there may be
-   */
-  public CreateTokenResponse createToken(
-      String tenant, String principal, long lifetimeSeconds, String label) {
-    if (label.length() > LABEL_LENGTH_MAX) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "a token's label has at most " + LABEL_LENGTH_MAX + " characters",
-          "Shorten it.");
-    }
-    long now = clock.millis();
-    String token = Tokens.create();
-    String id = Tokens.createId();
-    TokenRecord record = record(principal, label, token, now, expiry(now, lifetimeSeconds));
-    ConditionalWrite write =
-        ConditionalWrite.of(tenant)
-            .changesAccess()
-            .requirePresent(
-                Keys.principal(tenant, principal), () -> noPrincipal(tenant, principal));
-    makeRoom(tenant, principal, now, write);
-    putToken(write, tenant, id, record).commit(log);
-    return CreateTokenResponse.newBuilder()
-        .setTokenId(id)
-        .setToken(token)
-        .setCreatedEpochMillis(record.getCreatedMillis())
-        .setExpiresEpochMillis(record.getExpiresMillis())
-        .build();
-  }
-
-  /** Of several at once each may find the last room: the limits hold but for those. */
-  private void makeRoom(String tenant, String principal, long now, ConditionalWrite write) {
-    int all = 0;
-    int own = 0;
-    int swept = 0;
-    for (StateView.Entry entry :
-        log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX))) {
-      TokenRecord token = Records.parse(entry, TokenRecord.parser());
-      boolean expired = token.getExpiresMillis() != 0 && token.getExpiresMillis() <= now;
-      if (expired && swept < SWEPT_MAX) {
-        swept++;
-        write.delete(entry.key()).delete(Keys.tokenByHash(token.getHash().toByteArray()));
-        continue;
-      }
-      all++;
-      own += token.getPrincipal().equals(principal) ? 1 : 0;
-    }
-    if (own >= TOKENS_EACH_MAX || all >= TOKENS_MAX) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          own >= TOKENS_EACH_MAX
-              ? "the principal '" + principal + "' has " + TOKENS_EACH_MAX + " tokens already"
-              : "the tenant '" + tenant + "' has " + TOKENS_MAX + " tokens already",
-          "Revoke those that nobody uses.");
-    }
-  }
-
-  private static long expiry(long now, long lifetimeSeconds) {
-    if (lifetimeSeconds == 0) {
-      return 0;
-    }
-    long millis = TimeUnit.SECONDS.toMillis(lifetimeSeconds);
-    if (lifetimeSeconds < 0 || millis > Long.MAX_VALUE - now) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST, "a token's lifetime of that many seconds cannot be counted");
-    }
-    return now + millis;
-  }
-
-  static TokenRecord record(
-      String principal, String label, String token, long createdMillis, long expiresMillis) {
-    return TokenRecord.newBuilder()
-        .setPrincipal(principal)
-        .setLabel(label)
-        .setCreatedMillis(createdMillis)
-        .setExpiresMillis(expiresMillis)
-        .setHash(ByteString.copyFrom(Tokens.hash(token)))
-        .build();
-  }
-
-  static ConditionalWrite putToken(
-      ConditionalWrite write, String tenant, String id, TokenRecord record) {
-    byte[] hashKey = Keys.tokenByHash(record.getHash().toByteArray());
-    return write
-        .requireAbsent(
-            hashKey,
-            () -> new WeirException(ErrorCode.ALREADY_EXISTS, "the token is in use already"))
-        .put(Keys.token(tenant, id), record)
-        .put(hashKey, TokenPointer.newBuilder().setTenant(tenant).setTokenId(id).build());
-  }
-
-  /** Makes a token useless at once. */
-  public void revokeToken(String tenant, String tokenId) {
-    byte[] key = Keys.token(tenant, tokenId);
-    Versioned<byte[]> found = log.read(view -> view.find(key));
-    if (found == null) {
-      throw new WeirException(
-          ErrorCode.RESOURCE_NOT_FOUND, "there is no token of id '" + tokenId + "'");
-    }
-    TokenRecord token = Records.parse(found.value(), TokenRecord.parser());
-    ConditionalWrite.of(tenant)
-        .changesAccess()
-        .delete(key)
-        .delete(Keys.tokenByHash(token.getHash().toByteArray()))
-        .commit(log);
-  }
-
-  /** All tokens without the tokens themselves, by id. */
-  public List<TokenInfo> listTokens(String tenant) {
-    return log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)).stream()
-        .map(PrincipalStore::info)
-        .toList();
-  }
-
-  private static TokenInfo info(StateView.Entry entry) {
-    TokenRecord token = Records.parse(entry, TokenRecord.parser());
-    return TokenInfo.newBuilder()
-        .setTokenId(Keys.nameOf(entry.key()))
-        .setPrincipal(token.getPrincipal())
-        .setLabel(token.getLabel())
-        .setCreatedEpochMillis(token.getCreatedMillis())
-        .setExpiresEpochMillis(token.getExpiresMillis())
-        .build();
   }
 
   static WeirException conflict() {
@@ -300,7 +177,7 @@ public final class PrincipalStore {
     return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "there is no tenant '" + tenant + "'");
   }
 
-  private static WeirException noPrincipal(String tenant, String name) {
+  static WeirException noPrincipal(String tenant, String name) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
         "there is no principal '" + name + "' in tenant '" + tenant + "'");

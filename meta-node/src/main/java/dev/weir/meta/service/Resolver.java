@@ -13,6 +13,7 @@ import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.meta.access.AccessDirectory;
+import dev.weir.meta.access.EffectiveAccess;
 import dev.weir.meta.access.PolicySum;
 import dev.weir.meta.access.Subject;
 import dev.weir.meta.catalog.CatalogRecords;
@@ -56,19 +57,22 @@ public final class Resolver {
     }
     return log.read(
         view -> {
-          Subject subject = directory.subject(view, request.getTenant(), request.getPrincipal());
+          String tenant = request.getTenant();
+          EffectiveAccess subject =
+              directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
           ResolveResponse.Builder response = ResolveResponse.newBuilder();
           for (TableName name : request.getNamesList()) {
-            response.addRelations(resolve(view, subject, name));
+            response.addRelations(resolve(view, tenant, subject, name));
           }
-          return response.setVersion(version(view, subject.tenant())).build();
+          return response.setVersion(version(view, tenant)).build();
         });
   }
 
-  private static Relation resolve(StateView view, Subject subject, TableName name) {
+  private static Relation resolve(
+      StateView view, String tenant, EffectiveAccess subject, TableName name) {
     Policy policy = subject.policy(objectOf(name.getNamespaceList(), name.getName()));
     Versioned<RelationRecord> found =
-        CatalogRecords.relation(view, subject.tenant(), name.getNamespaceList(), name.getName());
+        CatalogRecords.relation(view, tenant, name.getNamespaceList(), name.getName());
     return found == null || !Subject.knows(policy)
         ? Relation.newBuilder().setName(name).setPolicy(creating(policy)).build()
         : relation(name, found.value(), policy);
@@ -101,7 +105,8 @@ public final class Resolver {
     return log.read(
         view -> {
           String tenant = request.getTenant();
-          Subject subject = directory.subject(view, tenant, request.getPrincipal());
+          EffectiveAccess subject =
+              directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
           ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
           byte[] prefix =
               namespace.isEmpty() ? Keys.relations(tenant) : Keys.relationsIn(tenant, namespace);
@@ -120,7 +125,7 @@ public final class Resolver {
   }
 
   private static void addVisible(
-      ListRelationsResponse.Builder response, Subject subject, StateView.Entry entry) {
+      ListRelationsResponse.Builder response, EffectiveAccess subject, StateView.Entry entry) {
     TableName name =
         TableName.newBuilder()
             .addAllNamespace(Keys.relationNamespaceOf(entry.key()))

@@ -96,6 +96,7 @@ record RoleChange(ChangeRoleRequest request) {
     grants.add(
         GrantRecord.newBuilder()
             .setObject(change.getObject())
+            .setBound(true)
             .addAllPrivileges(privileges)
             .build());
   }

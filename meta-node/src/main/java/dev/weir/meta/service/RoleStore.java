@@ -6,8 +6,10 @@ import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Ids;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.ObjectName;
+import dev.weir.meta.access.RoleRevisions;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.Keys;
@@ -16,14 +18,17 @@ import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RoleRecord;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Roles with their members and grants; each change is one log entry. Thread-safe. */
 public final class RoleStore {
   private static final byte[] FROM_FIRST = {};
-
-  /** Each lost attempt is a change of somebody else that was made. */
-  private static final int CHANGE_ATTEMPTS = 200;
 
   private final MetaLog log;
 
@@ -34,7 +39,11 @@ public final class RoleStore {
 
   /** Creates the role or replaces it whole. A member that does not exist yet joins when it does. */
   public Role put(Role role) {
-    return write(role, ConditionalWrite.of(role.getTenant()));
+    RoleRecord wanted = record(role);
+    return write(
+        role.getTenant(),
+        role.getName(),
+        before -> before == null ? wanted : keepBindings(before, wanted));
   }
 
   /**
@@ -43,21 +52,40 @@ public final class RoleStore {
    * @throws WeirException ALREADY_EXISTS
    */
   public Role create(Role role) {
-    byte[] key = Keys.role(role.getTenant(), role.getName());
+    RoleRecord wanted = record(role);
     return write(
-        role,
-        ConditionalWrite.of(role.getTenant())
-            .requireAbsent(
-                key,
-                () ->
-                    new WeirException(
-                        ErrorCode.ALREADY_EXISTS,
-                        "there is a role '" + role.getName() + "' already",
-                        "Choose another name.")));
+        role.getTenant(),
+        role.getName(),
+        before -> {
+          if (before != null) {
+            throw new WeirException(
+                ErrorCode.ALREADY_EXISTS,
+                "there is a role '" + role.getName() + "' already",
+                "Choose another name.");
+          }
+          return wanted;
+        });
   }
 
-  private Role write(Role role, ConditionalWrite write) {
-    String tenant = role.getTenant();
+  /**
+   * Adds and removes members and privileges. Concurrent changes all take effect.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, COMMIT_CONFLICT
+   */
+  public Role change(ChangeRoleRequest request) {
+    RoleChange change = RoleChange.of(request);
+    return write(
+        request.getTenant(),
+        request.getName(),
+        before -> {
+          if (before == null) {
+            throw noRole(request.getName());
+          }
+          return change.apply(before);
+        });
+  }
+
+  private static RoleRecord record(Role role) {
     RoleRecord.Builder record = RoleRecord.newBuilder();
     role.getMembersList().stream()
         .map(member -> Names.check("principal", member))
@@ -65,65 +93,64 @@ public final class RoleStore {
         .distinct()
         .forEach(record::addMembers);
     role.getGrantsList().forEach(grant -> record.addGrants(checked(grant)));
-    write
-        .changesAccess()
-        .requirePresent(Keys.tenant(tenant), () -> PrincipalStore.noTenant(tenant))
-        .put(Keys.role(tenant, Names.check("role", role.getName())), record.build())
-        .commit(log);
-    return role(tenant, role.getName(), record.build());
+    return record.build();
+  }
+
+  /** A client that reads a role and puts it back must not turn its grants into grants on names. */
+  private static RoleRecord keepBindings(RoleRecord before, RoleRecord wanted) {
+    Set<String> bound =
+        before.getGrantsList().stream()
+            .filter(GrantRecord::getBound)
+            .map(GrantRecord::getObject)
+            .collect(Collectors.toSet());
+    RoleRecord.Builder after = wanted.toBuilder();
+    after
+        .getGrantsBuilderList()
+        .forEach(grant -> grant.setBound(bound.contains(grant.getObject())));
+    return after.build();
   }
 
   /**
-   * Adds to the role and takes from it. The log takes the new role only in the place of the one
-   * that was read; who was overtaken reads again, so that no change is lost.
-   *
-   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST; COMMIT_CONFLICT when others were first
-   *     every time
+   * @param update computes the new record from the stored one, which is null if there is none
    */
-  public Role change(ChangeRoleRequest request) {
-    RoleChange change = RoleChange.of(request);
-    String tenant = request.getTenant();
-    byte[] key = Keys.role(tenant, request.getName());
-    for (int attempt = 1; attempt <= CHANGE_ATTEMPTS; attempt++) {
-      Versioned<byte[]> found = log.read(view -> view.find(key));
-      if (found == null) {
-        throw noRole(request.getName());
-      }
-      RoleRecord before = Records.parse(found.value(), RoleRecord.parser());
-      RoleRecord after = change.apply(before);
-      if (after.equals(before) || replaced(tenant, key, found.changedAt(), after)) {
-        return role(tenant, request.getName(), after);
-      }
-    }
-    throw new WeirException(
-        ErrorCode.COMMIT_CONFLICT,
-        "the role '" + request.getName() + "' was changed by others all the time",
-        "Try again.");
+  private Role write(
+      String tenant, String name, Function<@Nullable RoleRecord, RoleRecord> update) {
+    byte[] key = Keys.role(tenant, Names.check("role", name));
+    return Overtaken.retry(
+        "the role '" + name + "'",
+        () -> {
+          ConditionalWrite write =
+              ConditionalWrite.of(tenant)
+                  .changesAccess()
+                  .requirePresent(Keys.tenant(tenant), () -> PrincipalStore.noTenant(tenant));
+          Replacement replacement =
+              log.read(
+                  view -> {
+                    Versioned<byte[]> found = view.find(key);
+                    Overtaken.unlessUnchanged(write, key, found);
+                    if (found == null) {
+                      byte[] former = Keys.formerRole(tenant, name);
+                      Overtaken.unlessUnchanged(write, former, view.find(former));
+                      return new Replacement(
+                          null,
+                          update.apply(null).toBuilder()
+                              .setGeneration(FormerNames.nextGeneration(view, former))
+                              .build());
+                    }
+                    RoleRecord before = Records.parse(found.value(), RoleRecord.parser());
+                    RoleRecord after = RoleRevisions.successor(before, update.apply(before));
+                    FormerNames.addRemovedMembers(
+                        view, tenant, before.getMembersList(), after.getMembersList(), write);
+                    return new Replacement(before, after);
+                  });
+          if (!replacement.after().equals(replacement.before())) {
+            write.put(key, replacement.after()).commit(log);
+          }
+          return role(tenant, name, replacement.after());
+        });
   }
 
-  /** Whether the record was still the one that was read. */
-  private boolean replaced(String tenant, byte[] key, long changedAt, RoleRecord after) {
-    Overtaken overtaken = new Overtaken();
-    try {
-      ConditionalWrite.of(tenant)
-          .changesAccess()
-          .requireUnchanged(key, changedAt, () -> overtaken)
-          .put(key, after)
-          .commit(log);
-      return true;
-    } catch (Overtaken expected) {
-      return false;
-    }
-  }
-
-  /** Somebody else changed the role in the meantime. */
-  private static final class Overtaken extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    Overtaken() {
-      super(null, null, false, false);
-    }
-  }
+  private record Replacement(@Nullable RoleRecord before, RoleRecord after) {}
 
   private static WeirException noRole(String name) {
     return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "there is no role '" + name + "'");
@@ -160,11 +187,37 @@ public final class RoleStore {
   /** Deletes the role. */
   public void delete(String tenant, String name) {
     byte[] key = Keys.role(tenant, name);
-    ConditionalWrite.of(tenant)
-        .changesAccess()
-        .requirePresent(key, () -> noRole(name))
-        .delete(key)
-        .commit(log);
+    var unused =
+        Overtaken.retry(
+            "the role '" + name + "'",
+            () ->
+                log.read(
+                        view -> {
+                          Versioned<byte[]> found = view.find(key);
+                          if (found == null) {
+                            throw noRole(name);
+                          }
+                          RoleRecord role = Records.parse(found.value(), RoleRecord.parser());
+                          ConditionalWrite write =
+                              Overtaken.unlessUnchanged(ConditionalWrite.of(tenant), key, found)
+                                  .changesAccess()
+                                  .delete(key)
+                                  .put(
+                                      Keys.formerRole(tenant, name),
+                                      FormerNames.record(role.getGeneration()));
+                          FormerNames.addRemovedMembers(
+                              view, tenant, role.getMembersList(), List.of(), write);
+                          return write;
+                        })
+                    .commit(log));
+  }
+
+  /** By the name of a dropped role, the id that the next role of that name gets. */
+  public Map<String, String> listNextIds(String tenant) {
+    Map<String, String> ids = new HashMap<>();
+    log.read(view -> FormerNames.list(view, Keys.formerRoles(tenant)))
+        .forEach((name, generation) -> ids.put(name, Ids.of(name, generation)));
+    return ids;
   }
 
   /** All roles, by name. */
@@ -180,7 +233,11 @@ public final class RoleStore {
 
   private static Role role(String tenant, String name, RoleRecord record) {
     Role.Builder role =
-        Role.newBuilder().setTenant(tenant).setName(name).addAllMembers(record.getMembersList());
+        Role.newBuilder()
+            .setTenant(tenant)
+            .setName(name)
+            .setId(Ids.of(name, record.getGeneration()))
+            .addAllMembers(record.getMembersList());
     for (GrantRecord grant : record.getGrantsList()) {
       role.addGrants(
           Grant.newBuilder()

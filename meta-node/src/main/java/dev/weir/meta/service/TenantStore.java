@@ -41,7 +41,7 @@ public final class TenantStore {
     }
     String token = tenant.token() == null ? Tokens.create() : tenant.token();
     TokenRecord record =
-        PrincipalStore.record(tenant.principal(), "first token", token, clock.millis(), 0);
+        TokenStore.record(tenant.principal(), "first token", token, clock.millis(), 0);
     ConditionalWrite write =
         ConditionalWrite.of(tenant.tenant())
             .changesAccess()
@@ -57,7 +57,7 @@ public final class TenantStore {
                 Keys.namespace(
                     tenant.tenant(), List.of(Names.check("namespace", tenant.namespace()))),
                 NamespaceRecord.getDefaultInstance());
-    PrincipalStore.putToken(write, tenant.tenant(), Tokens.createId(), record);
+    TokenStore.putToken(write, tenant.tenant(), Tokens.createId(), record);
     try {
       write.commit(log);
       return Optional.of(token);

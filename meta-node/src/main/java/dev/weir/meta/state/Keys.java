@@ -23,6 +23,8 @@ public final class Keys {
   private static final char PRINCIPAL = 'p';
   private static final char TOKEN = 'k';
   private static final char ROLE = 'o';
+  private static final char FORMER_USER = 'u';
+  private static final char FORMER_ROLE = 'v';
   private static final byte SEPARATOR = 0;
   private static final String LEVEL_SEPARATOR = "\u001f";
 
@@ -113,6 +115,26 @@ public final class Keys {
   /** What the keys of all roles start with. */
   public static byte[] roles(String tenant) {
     return prefix(tenant, ROLE);
+  }
+
+  /** The name of a dropped user or a removed role member. */
+  public static byte[] formerUser(String tenant, String name) {
+    return key(tenant, FORMER_USER, name);
+  }
+
+  /** The prefix of all keys of {@link #formerUser}. */
+  public static byte[] formerUsers(String tenant) {
+    return prefix(tenant, FORMER_USER);
+  }
+
+  /** The name of a dropped role. */
+  public static byte[] formerRole(String tenant, String name) {
+    return key(tenant, FORMER_ROLE, name);
+  }
+
+  /** The prefix of all keys of {@link #formerRole}. */
+  public static byte[] formerRoles(String tenant) {
+    return prefix(tenant, FORMER_ROLE);
   }
 
   /** The last part of a key of a principal, token, role or counter. */

@@ -380,7 +380,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
                         claim,
                         JobState.QUEUED,
                         now + deferred.delayMillis(),
-                        JobFailures.write(deferred.error()),
+                        JobFailures.write(deferred.error(), deferred.access()),
                         1);
                 case JobEnd.Cancelled cancelled ->
                     move(connection, claim, JobState.CANCELLED, now, null, 0);
@@ -416,7 +416,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
         claim,
         again ? JobState.QUEUED : JobState.FAILED,
         again ? now + limits.backoffMillis(job.attempt()) : now,
-        JobFailures.write(failed.error()),
+        JobFailures.write(failed.error(), failed.access()),
         0);
   }
 

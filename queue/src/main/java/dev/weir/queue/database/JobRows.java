@@ -32,6 +32,7 @@ final class JobRows {
             row.getDouble("percent_done"), row.getString("progress"), row.getString("checkpoint")),
         row.getString("result"),
         JobFailures.read(row.getString("failure")),
+        JobFailures.readAccess(row.getString("failure")),
         row.getString("worker"),
         row.getInt("stopping") != 0,
         row.getLong("created_at"),

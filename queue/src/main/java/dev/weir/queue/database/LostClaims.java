@@ -1,5 +1,6 @@
 package dev.weir.queue.database;
 
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.database.Statements;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFailures;
@@ -36,7 +37,7 @@ final class LostClaims {
           "UPDATE job SET state = ?, lease = NULL, stopping = 0, failure = ?, ended_at = ?"
               + " WHERE id = ? AND state = 'RUNNING' AND lease_until < ?",
           state.name(),
-          again ? null : JobFailures.write(JobFailures.lostWorker(job)),
+          again ? null : JobFailures.write(JobFailures.lostWorker(job), OutputAccess.PUBLIC),
           again ? null : now,
           job.id(),
           now);

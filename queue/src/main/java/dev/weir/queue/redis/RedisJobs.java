@@ -1,6 +1,6 @@
 package dev.weir.queue.redis;
 
-import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Bell;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Job;
@@ -130,6 +130,7 @@ final class RedisJobs implements JobQueue, AutoCloseable {
         null,
         null,
         null,
+        null,
         false,
         now,
         now + job.delayMillis(),
@@ -148,7 +149,7 @@ final class RedisJobs implements JobQueue, AutoCloseable {
             List.of(
                 job.id(),
                 job.tenant(),
-                job.principal(),
+                job.principalId(),
                 job.kind(),
                 job.priority(),
                 key,
@@ -164,7 +165,10 @@ final class RedisJobs implements JobQueue, AutoCloseable {
     add(arguments, "message", job.progress().message());
     add(arguments, "checkpoint", job.progress().checkpoint());
     add(arguments, "result", job.result());
-    add(arguments, "failure", job.error() == null ? null : JobFailures.write(job.error()));
+    add(
+        arguments,
+        "failure",
+        job.error() == null ? null : JobFailures.write(job.error(), job.errorAccess()));
     add(arguments, "worker", job.worker());
     add(arguments, "startedAt", job.startedEpochMillis());
     call("adopt", arguments.toArray());
@@ -260,7 +264,10 @@ final class RedisJobs implements JobQueue, AutoCloseable {
       }
       if (grace.isOver(started)) {
         Job lost = StoredJob.read(answer.get(1));
-        call("lost", lost.id(), JobFailures.write(JobFailures.lostWorker(lost)));
+        call(
+            "lost",
+            lost.id(),
+            JobFailures.write(JobFailures.lostWorker(lost), OutputAccess.PUBLIC));
       }
     }
   }
@@ -285,7 +292,8 @@ final class RedisJobs implements JobQueue, AutoCloseable {
     return switch (end) {
       case JobEnd.Succeeded done ->
           leave(claim, JobState.SUCCEEDED, 0, "percent", 100, "result", orNothing(done.result()));
-      case JobEnd.Failed failed -> fail(claim, failed.error(), failed.again());
+      case JobEnd.Failed failed ->
+          fail(claim, JobFailures.write(failed.error(), failed.access()), failed.again());
       case JobEnd.Deferred deferred ->
           leave(
               claim,
@@ -294,13 +302,13 @@ final class RedisJobs implements JobQueue, AutoCloseable {
               "attempt",
               attempt - 1,
               "failure",
-              JobFailures.write(deferred.error()));
+              JobFailures.write(deferred.error(), deferred.access()));
       case JobEnd.Cancelled cancelled -> leave(claim, JobState.CANCELLED, 0);
       case JobEnd.Released released -> leave(claim, JobState.QUEUED, 0, "attempt", attempt - 1);
     };
   }
 
-  private boolean fail(Claim claim, ErrorBody.Detail error, boolean mayHelp) {
+  private boolean fail(Claim claim, String failure, boolean mayHelp) {
     int attempt = claim.job().attempt();
     boolean again = mayHelp && attempt < claim.job().attemptsMax();
     return leave(
@@ -308,7 +316,7 @@ final class RedisJobs implements JobQueue, AutoCloseable {
         again ? JobState.QUEUED : JobState.FAILED,
         again ? limits.backoffMillis(attempt) : 0,
         "failure",
-        JobFailures.write(error));
+        failure);
   }
 
   private boolean leave(Claim claim, JobState state, long delayMillis, Object... fields) {

@@ -42,6 +42,7 @@ final class StoredJob {
             text(job, "checkpoint")),
         text(job, "result"),
         JobFailures.read(text(job, "failure")),
+        JobFailures.readAccess(text(job, "failure")),
         text(job, "worker"),
         job.containsKey("stopping"),
         Long.parseLong(job.get("createdAt")),

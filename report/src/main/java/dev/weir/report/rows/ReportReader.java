@@ -6,7 +6,9 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the queries of a report as one person, all at the same moment of the data. Thread-safe. */
@@ -123,13 +126,19 @@ public final class ReportReader {
     Map<String, QueryHandle> queries = new LinkedHashMap<>();
     Map<String, ChartRows> rows = new LinkedHashMap<>();
     WeirException first = null;
+    OutputAccess access = OutputAccess.PUBLIC;
     try {
       charts.queries().forEach((name, query) -> queries.put(name, gateway.submit(query)));
       for (Map.Entry<String, QueryHandle> query : queries.entrySet()) {
         QueryStatus status = query.getValue().await();
+        QueryRequest request = Objects.requireNonNull(charts.queries().get(query.getKey()));
+        access =
+            access.and(
+                status.access() == null
+                    ? OutputAccess.personal(request.caller())
+                    : status.access());
         ErrorBody.Detail error = status.error();
         if (status.state() == QueryState.SUCCEEDED) {
-          QueryRequest request = Objects.requireNonNull(charts.queries().get(query.getKey()));
           rows.put(query.getKey(), rowsOf.apply(request, query.getValue()));
           status.stats().tables().forEach(table -> tables.add(table.name()));
           continue;
@@ -148,7 +157,7 @@ public final class ReportReader {
     if (first != null && rows.values().stream().allMatch(chart -> chart.error() != null)) {
       throw first;
     }
-    String note = charts.note().isEmpty() ? "" : charts.note() + " · ";
+    String note = (charts.note().isEmpty() ? "" : charts.note() + " · ") + limits(charts);
     return new ReportRows(
         charts.title(),
         note + "data of " + MOMENT.format(asOf) + " " + TimeZones.engineName(asOf.getZone()),
@@ -157,7 +166,19 @@ public final class ReportReader {
         charts.flow(),
         rows,
         List.copyOf(tables),
-        asOf.getZone());
+        asOf.getZone(),
+        access);
+  }
+
+  /** Names the other users whose permissions may have removed rows. */
+  private static String limits(ReportCharts charts) {
+    String users =
+        charts.queries().values().stream()
+            .flatMap(query -> query.caller().limitedBy().stream())
+            .map(Ids::name)
+            .distinct()
+            .collect(Collectors.joining(" and "));
+    return users.isEmpty() ? "" : "only rows that " + users + " may read too · ";
   }
 
   private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
@@ -207,7 +228,7 @@ public final class ReportReader {
   }
 
   /** How the browser names something in the namespace of the report. */
-  private static String slug(Report report, String name) {
+  public static String slug(Report report, String name) {
     String namespace = report.namespaceOrDefault();
     return namespace.equals(ApiGroup.DEFAULT_NAMESPACE) ? name : namespace + "~" + name;
   }

@@ -1,6 +1,7 @@
 package dev.weir.report.rows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.OutputAccess;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param charts by name, in order
  * @param tables whose rows they show, {@code namespace.table}
  * @param zone in which the queries ran and TIMESTAMPTZ values are shown
+ * @param access the permissions behind the rows
  */
 public record ReportRows(
     String title,
@@ -25,7 +27,20 @@ public record ReportRows(
     boolean flow,
     Map<String, ChartRows> charts,
     List<String> tables,
-    ZoneId zone) {
+    ZoneId zone,
+    OutputAccess access) {
+  /** Rows that are not stored. */
+  public ReportRows(
+      String title,
+      String note,
+      String link,
+      JsonNode spec,
+      boolean flow,
+      Map<String, ChartRows> charts,
+      List<String> tables,
+      ZoneId zone) {
+    this(title, note, link, spec, flow, charts, tables, zone, OutputAccess.PUBLIC);
+  }
 
   /** A sentence for each chart that has failed. */
   public List<String> failureNotices() {

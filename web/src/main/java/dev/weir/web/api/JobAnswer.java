@@ -54,8 +54,13 @@ public record JobAnswer(
   private static final ObjectMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
-  /** What people see of a job. */
+  /** A job that was just submitted. */
   public static JobAnswer of(Job job) {
+    return of(job, null);
+  }
+
+  /** A job with its error as the viewer may see it. */
+  public static JobAnswer of(Job job, ErrorBody.@Nullable Detail error) {
     return new JobAnswer(
         job.id(),
         job.kind(),
@@ -69,7 +74,7 @@ public record JobAnswer(
         // The last progress message of a finished job would read as if it had stopped early.
         job.state() == JobState.SUCCEEDED ? "" : job.progress().message(),
         file(job),
-        job.error(),
+        error,
         job.worker(),
         job.createdEpochMillis(),
         job.dueEpochMillis(),

@@ -1,5 +1,7 @@
 package dev.weir.web.api;
 
+import java.util.List;
+
 /**
  * A token that was just made: the only answer that ever holds it.
  *
@@ -9,6 +11,7 @@ package dev.weir.web.api;
  * @param label what a person calls it; may be empty
  * @param createdEpochMillis when it was made
  * @param expiresEpochMillis when it stops working
+ * @param warnings say so if its lifetime was shortened
  */
 public record NewTokenAnswer(
     String id,
@@ -16,7 +19,8 @@ public record NewTokenAnswer(
     String user,
     String label,
     long createdEpochMillis,
-    long expiresEpochMillis) {
+    long expiresEpochMillis,
+    List<String> warnings) {
   /** Never shows the token. */
   @Override
   public String toString() {

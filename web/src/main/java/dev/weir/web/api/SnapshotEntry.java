@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param parentId null for the first
  * @param committedEpochMillis when
  * @param operation {@code append}, {@code overwrite}, {@code delete} or {@code replace}
- * @param addedRows null when the writer did not say
- * @param deletedRows null when the writer did not say
- * @param totalRows null when the writer did not say
+ * @param addedRows null when the writer did not say, or a row filter applies
+ * @param deletedRows null when the writer did not say, or a row filter applies
+ * @param totalRows null when the writer did not say, or a row filter applies
  * @param addedFiles null when the writer did not say
  * @param totalFiles null when the writer did not say
  * @param current queries read this one

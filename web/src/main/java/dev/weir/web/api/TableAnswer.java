@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param primaryKey names of columns, in key order
  * @param sortOrder how the files are sorted, {@code origin ASC}; empty when they are not
  * @param partitioning how the files are split, {@code day(at)}; empty when they are not
- * @param rows of the current snapshot; 0 for a view
+ * @param rows of the current snapshot; 0 for a view; null if a row filter applies
  * @param bytes of its data files
  * @param files data files
  * @param snapshots how many are kept
@@ -45,7 +45,7 @@ public record TableAnswer(
     List<String> primaryKey,
     List<String> sortOrder,
     List<String> partitioning,
-    long rows,
+    @Nullable Long rows,
     long bytes,
     long files,
     int snapshots,

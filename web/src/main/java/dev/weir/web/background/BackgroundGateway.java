@@ -75,7 +75,7 @@ public final class BackgroundGateway implements QueryGateway {
             .submit(
                 NewJob.of(
                     caller.tenant(),
-                    caller.principal(),
+                    caller.id(),
                     BackgroundQuery.JOB_KIND,
                     text.substring(0, Math.min(SUBJECT_CHARS, text.length())),
                     json(BackgroundQuery.of(request))));
@@ -99,7 +99,7 @@ public final class BackgroundGateway implements QueryGateway {
         .find(queryId)
         .filter(job -> job.kind().equals(BackgroundQuery.JOB_KIND))
         .filter(job -> job.tenant().equals(caller.tenant()))
-        .filter(job -> caller.admin() || job.principal().equals(caller.principal()))
+        .filter(job -> caller.isAdminOr(job.principalId()))
         .map(this::query);
   }
 

@@ -1,17 +1,21 @@
 package dev.weir.web.background;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ExportFormat;
 import dev.weir.contracts.query.ExportedFile;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import dev.weir.storage.ObjectStore;
@@ -28,12 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Files of whole results, which workers write. Thread-safe. */
 public final class Exports {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
   private static final String NAME_DEFAULT = "result";
   private static final int NAME_CHARS_MAX = 100;
   private static final int SUBJECT_CHARS = 200;
 
   private final QueryGateway gateway;
+  private final OutputGuard guard;
   private final Supplier<JobQueue> jobs;
   private final Supplier<ObjectStore> store;
 
@@ -41,8 +47,13 @@ public final class Exports {
    * @param jobs asked for when there is an export: the queue starts after this
    * @param store where workers keep files; asked for as {@code jobs}
    */
-  public Exports(QueryGateway gateway, Supplier<JobQueue> jobs, Supplier<ObjectStore> store) {
+  public Exports(
+      QueryGateway gateway,
+      OutputGuard guard,
+      Supplier<JobQueue> jobs,
+      Supplier<ObjectStore> store) {
     this.gateway = gateway;
+    this.guard = guard;
     this.jobs = jobs;
     this.store = store;
   }
@@ -93,7 +104,7 @@ public final class Exports {
             .submit(
                 NewJob.of(
                     caller.tenant(),
-                    caller.principal(),
+                    caller.id(),
                     BackgroundExport.JOB_KIND,
                     subject,
                     json(new BackgroundExport(BackgroundQuery.of(query), format, name)))));
@@ -121,16 +132,45 @@ public final class Exports {
    * The file of an export that has ended.
    *
    * @throws WeirException RESOURCE_NOT_FOUND when there is no such export of this caller, or not
-   *     yet; QUERY_NOT_FOUND when the file has expired
+   *     yet; QUERY_NOT_FOUND when the file has expired; PERMISSION_DENIED when the caller could not
+   *     export it now
    */
   public Content open(Caller caller, String id) throws IOException {
-    ExportedFile file = new JobService(jobs.get()).read(caller, id).file();
+    Job job = new JobService(jobs.get(), guard).require(caller, id);
+    ExportedFile file = JobAnswer.of(job).file();
     if (file == null) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
           "The job " + id + " has no file.",
           "An export has one when its state is SUCCEEDED: GET /api/v1/jobs/" + id + " tells.");
     }
+    requireAccess(caller, job);
     return new Content(file, new KeptResults(store.get()).openFile(id));
+  }
+
+  private void requireAccess(Caller caller, Job job) throws JsonProcessingException {
+    OutputAccess access =
+        JSON.treeToValue(
+            JSON.readTree(job.result()).get(ExportedFile.ACCESS_FIELD), OutputAccess.class);
+    if (access == null && !caller.admin()) {
+      // An earlier version stored no permissions; the query must at least still be authorized.
+      BackgroundQuery query = JSON.readValue(job.arguments(), BackgroundExport.class).query();
+      var unused =
+          gateway.describe(
+              new QueryRequest(
+                  caller,
+                  query.sql(),
+                  List.of(),
+                  List.of(),
+                  query.namespace(),
+                  Origin.of(Origin.Kind.REST),
+                  null,
+                  null,
+                  0,
+                  0,
+                  true));
+    } else if (!guard.forViewer(caller).allows(access)) {
+      throw OutputGuard.denied();
+    }
   }
 }

@@ -29,31 +29,21 @@ final class JobStatus {
   static QueryStatus of(Job job) {
     QueryStatus ended = job.result() == null ? null : read(job.result(), QueryStatus.class);
     if (ended != null) {
-      return new QueryStatus(
-          job.id(),
-          ended.sql(),
-          ended.principal(),
-          ended.origin(),
-          ended.state(),
-          ended.statementKind(),
-          ended.columns(),
-          ended.stats(),
-          null,
-          job.createdEpochMillis(),
-          ended.warnings());
+      return ended.ofJob(job.id(), job.createdEpochMillis());
     }
     String sql = read(job.arguments(), JsonNode.class).path("sql").asText();
     return new QueryStatus(
-        job.id(),
-        sql.substring(0, Math.min(SQL_CHARS_MAX, sql.length())),
-        job.principal(),
-        new Origin(Origin.Kind.JOB, job.id(), null),
-        state(job),
-        null,
-        List.of(),
-        stats(job),
-        error(job),
-        job.createdEpochMillis());
+            job.id(),
+            sql.substring(0, Math.min(SQL_CHARS_MAX, sql.length())),
+            job.principal(),
+            new Origin(Origin.Kind.JOB, job.id(), null),
+            state(job),
+            null,
+            List.of(),
+            stats(job),
+            error(job),
+            job.createdEpochMillis())
+        .withAccess(job.errorAccess());
   }
 
   private static QueryState state(Job job) {

@@ -58,19 +58,15 @@ public final class CatalogService {
     return visible(caller).relations().containsKey(qualifiedName);
   }
 
-  /**
-   * Whether the caller may read all of these tables.
-   *
-   * @param parts whether it is enough that some of their rows and columns may be read
-   */
-  public boolean mayRead(Caller caller, List<String> tables, boolean parts) {
+  /** Whether the caller may read these tables without a row filter or column mask. */
+  public boolean mayRead(Caller caller, List<String> tables) {
     if (tables.isEmpty()) {
       return true;
     }
     VisibleCatalog visible = visible(caller);
     return tables.stream()
         .map(visible.relations()::get)
-        .allMatch(relation -> relation != null && relation.isReadable(parts));
+        .allMatch(relation -> relation != null && relation.isUnrestricted());
   }
 
   /** What changes with every snapshot of these tables, for those that the caller may know of. */

@@ -58,7 +58,9 @@ final class TableDescription {
         key,
         sortOrder(table.sortOrder()),
         partitioning(table),
-        number(summary, "total-records") - number(summary, "total-position-deletes"),
+        relation.hasRowFilter()
+            ? null
+            : number(summary, "total-records") - number(summary, "total-position-deletes"),
         number(summary, "total-files-size"),
         number(summary, "total-data-files"),
         count(table.snapshots()),
@@ -93,7 +95,7 @@ final class TableDescription {
         List.of(),
         List.of(),
         List.of(),
-        0,
+        0L,
         0,
         0,
         0,

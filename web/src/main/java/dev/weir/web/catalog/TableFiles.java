@@ -78,9 +78,9 @@ final class TableFiles {
     Schema schema = table.schema();
     return new FileEntry(
         path(relation, table, file),
-        file.recordCount(),
+        relation.hasRowFilter() ? null : file.recordCount(),
         file.fileSizeInBytes(),
-        file.splitOffsets() == null ? null : file.splitOffsets().size(),
+        relation.hasRowFilter() || file.splitOffsets() == null ? null : file.splitOffsets().size(),
         bounds(relation, schema, file.lowerBounds()),
         bounds(relation, schema, file.upperBounds()));
   }

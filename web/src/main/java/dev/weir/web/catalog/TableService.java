@@ -159,8 +159,11 @@ public final class TableService {
   public List<SnapshotEntry> listSnapshots(
       Caller caller, String namespace, String name, int limit) {
     checkLimit(limit);
-    Table table = catalog.load(caller, namespace, name).metadata().table();
-    return table == null ? List.of() : TableSnapshots.list(table, limit);
+    Loaded loaded = catalog.load(caller, namespace, name);
+    Table table = loaded.metadata().table();
+    return table == null
+        ? List.of()
+        : TableSnapshots.list(table, limit, loaded.relation().hasRowFilter());
   }
 
   /**

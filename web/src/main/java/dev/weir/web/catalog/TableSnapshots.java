@@ -14,7 +14,7 @@ final class TableSnapshots {
   private TableSnapshots() {}
 
   /** At most {@code limit}, newest first. */
-  static List<SnapshotEntry> list(Table table, int limit) {
+  static List<SnapshotEntry> list(Table table, int limit, boolean rowCountsHidden) {
     Snapshot current = table.currentSnapshot();
     List<Snapshot> all = new ArrayList<>();
     table.snapshots().forEach(all::add);
@@ -23,11 +23,14 @@ final class TableSnapshots {
         .limit(limit)
         .map(
             snapshot ->
-                entry(snapshot, current != null && current.snapshotId() == snapshot.snapshotId()))
+                entry(
+                    snapshot,
+                    current != null && current.snapshotId() == snapshot.snapshotId(),
+                    rowCountsHidden))
         .toList();
   }
 
-  private static SnapshotEntry entry(Snapshot snapshot, boolean current) {
+  private static SnapshotEntry entry(Snapshot snapshot, boolean current, boolean rowCountsHidden) {
     Map<String, String> summary = snapshot.summary() == null ? Map.of() : snapshot.summary();
     Long parent = snapshot.parentId();
     return new SnapshotEntry(
@@ -35,9 +38,9 @@ final class TableSnapshots {
         parent == null ? null : Long.toString(parent),
         snapshot.timestampMillis(),
         snapshot.operation() == null ? "unknown" : snapshot.operation(),
-        number(summary, "added-records"),
-        number(summary, "deleted-records"),
-        number(summary, "total-records"),
+        rowCountsHidden ? null : number(summary, "added-records"),
+        rowCountsHidden ? null : number(summary, "deleted-records"),
+        rowCountsHidden ? null : number(summary, "total-records"),
         number(summary, "added-data-files"),
         number(summary, "total-data-files"),
         current);

@@ -65,10 +65,16 @@ record VisibleRelation(
     }
   }
 
-  /** Whether its rows may be read; {@code parts}: also when some are hidden or masked. */
-  boolean isReadable(boolean parts) {
+  /** Whether it may be read without a row filter or column mask. */
+  boolean isUnrestricted() {
     return policy.getPrivilegesList().contains(Privilege.SELECT)
-        && (parts || policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0);
+        && !hasRowFilter()
+        && policy.getColumnMasksCount() == 0;
+  }
+
+  /** Whether a row filter applies, which must also hide the row counts in the metadata. */
+  boolean hasRowFilter() {
+    return policy.getRowFiltersCount() > 0;
   }
 
   /** Whether what the metadata says about values may be shown: a row filter hides rows. */

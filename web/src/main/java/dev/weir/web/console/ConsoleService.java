@@ -3,6 +3,7 @@ package dev.weir.web.console;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.ConsoleRepository;
 import dev.weir.database.StoredQuery;
 import dev.weir.database.StoredTab;
@@ -69,7 +70,7 @@ public final class ConsoleService {
           "You have saved " + QUERIES_MAX + " queries, the most that somebody can have.",
           "Delete some that you no longer need.");
     }
-    return store(caller, UUID.randomUUID().toString(), caller.principal(), wanted);
+    return store(caller, UUID.randomUUID().toString(), caller.id(), wanted);
   }
 
   /**
@@ -170,7 +171,7 @@ public final class ConsoleService {
     if (!isEditable(caller, query)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "The query '" + query.title() + "' belongs to " + query.owner() + ".",
+          "The query '" + query.title() + "' belongs to " + Ids.name(query.owner()) + ".",
           "Save it as a new one.");
     }
     return query;
@@ -202,7 +203,7 @@ public final class ConsoleService {
   }
 
   private static boolean isEditable(Caller caller, StoredQuery query) {
-    return caller.admin() || query.owner().equals(caller.principal());
+    return caller.isAdminOr(query.owner());
   }
 
   private static SavedQueryAnswer answer(Caller caller, StoredQuery query) {
@@ -211,7 +212,7 @@ public final class ConsoleService {
         query.title(),
         query.statement(),
         query.shared(),
-        query.owner(),
+        Ids.name(query.owner()),
         isEditable(caller, query),
         query.updatedEpochMillis());
   }

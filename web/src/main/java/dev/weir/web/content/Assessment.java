@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param relations tables and views that it reads, {@code namespace.table}, sorted
  * @param problems everything that is wrong; it is stored only when there is nothing
  * @param status what its status shall be, without conditions
- * @param sharing who else may see and change it
+ * @param sharing who else may see and change it, with role names instead of ids
  */
 public record Assessment(
     String title,

@@ -4,6 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.database.ContentKey;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -33,23 +36,35 @@ public final class ContentHealth {
           ErrorCode.CORRUPT_DATA_FILE,
           ErrorCode.OUT_OF_MEMORY);
 
-  private final Cache<ContentKey, Map<String, String>> failures =
+  private record Failure(ErrorCode code, String message, OutputAccess access) {}
+
+  private final OutputGuard guard;
+  private final Cache<ContentKey, Map<String, Failure>> failures =
       Caffeine.newBuilder().maximumSize(OBJECTS_MAX).expireAfterWrite(REMEMBERED).build();
+
+  public ContentHealth(OutputGuard guard) {
+    this.guard = guard;
+  }
 
   /** A part of the object worked. */
   public void succeeded(ContentKey key, String part) {
-    Map<String, String> failing = failures.getIfPresent(key);
+    Map<String, Failure> failing = failures.getIfPresent(key);
     if (failing != null) {
       failing.remove(part);
     }
   }
 
   /** A part of the object failed; it counts only when the failure is the object's own. */
-  public void failed(ContentKey key, String part, WeirException failure) {
+  public void failed(Caller caller, ContentKey key, String part, WeirException failure) {
     if (OWN.contains(failure.code())) {
       failures
           .get(key, unused -> new ConcurrentHashMap<>())
-          .put(part, part + ": " + failure.getMessage());
+          .put(
+              part,
+              new Failure(
+                  failure.code(),
+                  String.valueOf(failure.getMessage()),
+                  OutputAccess.personal(caller)));
     }
   }
 
@@ -58,9 +73,26 @@ public final class ContentHealth {
     failures.invalidate(key);
   }
 
-  /** What is wrong with the object, when something is. */
-  public Optional<String> findProblem(ContentKey key) {
-    Map<String, String> failing = failures.getIfPresent(key);
-    return failing == null ? Optional.empty() : failing.values().stream().sorted().findFirst();
+  /** Whether a part of the object fails. */
+  public boolean isFailing(ContentKey key) {
+    Map<String, Failure> failing = failures.getIfPresent(key);
+    return failing != null && !failing.isEmpty();
+  }
+
+  /** The first failure of the object; only its code if the caller may not see the message. */
+  public Optional<String> findProblem(Caller caller, ContentKey key) {
+    Map<String, Failure> failing = failures.getIfPresent(key);
+    if (failing == null) {
+      return Optional.empty();
+    }
+    return failing.entrySet().stream()
+        .min(Map.Entry.comparingByKey())
+        .map(part -> part.getKey() + ": " + describe(caller, part.getValue()));
+  }
+
+  private String describe(Caller caller, Failure failure) {
+    return guard.forViewer(caller).allows(failure.access())
+        ? failure.message()
+        : "failed with " + failure.code() + " for another user";
   }
 }

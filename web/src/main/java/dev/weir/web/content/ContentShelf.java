@@ -120,22 +120,20 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
    *     tables that are not there, PERMISSION_DENIED, COMMIT_CONFLICT: the old one stays
    */
   public StoredContent put(Caller caller, Slug slug, String json, OptionalLong version) {
-    return put(caller, slug, json, version, StoredBeside.NOTHING);
+    return put(caller, slug, json, ContentChange.by(caller, version, StoredBeside.NOTHING));
   }
 
   /**
    * Checks and stores a resource.
    *
-   * @param beside what is stored with it when it replaces another version
    * @throws WeirException as the shorter method does
    */
-  public StoredContent put(
-      Caller caller, Slug slug, String json, OptionalLong version, StoredBeside beside) {
+  public StoredContent put(Caller caller, Slug slug, String json, ContentChange change) {
     R resource = parse(slug, json);
     ContentKey key = key(caller, slug);
     Assessment assessment = assessor.assess(caller, slug, resource);
     try {
-      return parts.writer().put(caller, key, resource, assessment, version, beside);
+      return parts.writer().put(caller, key, resource, assessment, change);
     } finally {
       cache.forget(key);
       parts.health().forget(key);
@@ -255,8 +253,8 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   }
 
   /** What fails in the object now, when something does. */
-  public Optional<String> findProblem(ContentKey key) {
-    return parts.health().findProblem(key);
+  public Optional<String> findProblem(Caller caller, ContentKey key) {
+    return parts.health().findProblem(caller, key);
   }
 
   private ContentKey key(Caller caller, Slug slug) {

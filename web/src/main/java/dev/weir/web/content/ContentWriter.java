@@ -3,15 +3,17 @@ package dev.weir.web.content;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.validation.Problems;
 import dev.weir.crds.yaml.ResourceWriter;
+import dev.weir.database.Authorship;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
-import dev.weir.database.StoredBeside;
+import dev.weir.database.Sharing;
 import dev.weir.database.StoredContent;
 import dev.weir.database.activity.AuditLog;
 import java.time.Instant;
@@ -29,9 +31,12 @@ public final class ContentWriter {
 
   private final ContentRepository repository;
   private final AuditLog audit;
+  private final UserDirectory users;
   private final InstantSource clock;
 
-  public ContentWriter(ContentRepository repository, AuditLog audit, InstantSource clock) {
+  public ContentWriter(
+      ContentRepository repository, AuditLog audit, UserDirectory users, InstantSource clock) {
+    this.users = users;
     this.repository = repository;
     this.audit = audit;
     this.clock = clock;
@@ -40,23 +45,20 @@ public final class ContentWriter {
   /**
    * Stores a resource that was assessed. Nothing is written when it is what is stored already.
    *
-   * @param seen the version that the caller has read; empty: any
-   * @param beside what is stored with it when it replaces another version
    * @throws WeirException INVALID_RESOURCE with every problem, TABLE_NOT_FOUND when all of them are
    *     tables that are not there, PERMISSION_DENIED, COMMIT_CONFLICT when the stored version is
-   *     not {@code seen}; the old one stays
+   *     not the one that the caller has read; the old one stays
    */
   public StoredContent put(
       Caller caller,
       ContentKey key,
       WeirResource<?, ?> resource,
       Assessment assessment,
-      OptionalLong seen,
-      StoredBeside beside) {
+      ContentChange change) {
     String label = resource.label();
     try {
       refuse(assessment);
-      StoredContent stored = write(caller, key, resource, assessment, seen, beside);
+      StoredContent stored = write(caller, key, resource, assessment, change);
       if (key.kind() == ContentKind.NOTEBOOK) {
         // It is saved while somebody types.
         audit.recordOnce(caller, "apply", label, AuditLog.OK);
@@ -108,10 +110,16 @@ public final class ContentWriter {
    */
   public static void checkReader(Caller caller, ContentSummary summary) {
     if (!summary.mayRead(caller)) {
+      boolean recreated =
+          summary.sharing().names().readers().stream().anyMatch(caller.roles()::contains);
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "The " + summary.key().kind().label() + " is not shared with you.",
-          "Ask " + summary.owner() + ", whose it is, or an administrator.");
+          recreated
+              ? "It was shared with an earlier role of the same name as yours. Ask "
+                  + summary.owner()
+                  + " to remove the role and add it again."
+              : "Ask " + summary.owner() + ", whose it is, or an administrator.");
     }
   }
 
@@ -132,14 +140,13 @@ public final class ContentWriter {
       ContentKey key,
       WeirResource<?, ?> resource,
       Assessment assessment,
-      OptionalLong seen,
-      StoredBeside beside) {
+      ContentChange change) {
     ObjectNode given = ResourceWriter.toTree(resource);
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Optional<StoredContent> old = repository.find(key);
       old.ifPresent(before -> checkEditor(caller, before, assessment));
-      checkSeen(key, seen, old);
-      Optional<StoredContent> written = tryWrite(caller, key, given, assessment, old, beside);
+      checkSeen(key, change.seen(), old);
+      Optional<StoredContent> written = tryWrite(caller, key, given, assessment, old, change);
       if (written.isPresent()) {
         return written.get();
       }
@@ -153,7 +160,7 @@ public final class ContentWriter {
       ObjectNode given,
       Assessment assessment,
       Optional<StoredContent> old,
-      StoredBeside beside) {
+      ContentChange change) {
     Instant now = clock.instant();
     ObjectNode before = old.map(stored -> ResourceDocument.read(stored.resource())).orElse(null);
     long version = old.map(StoredContent::version).orElse(0L) + 1;
@@ -173,15 +180,22 @@ public final class ContentWriter {
             assessment.parts(),
             assessment.relations(),
             version,
-            old.map(stored -> stored.summary().owner()).orElse(caller.principal()),
+            old.map(stored -> stored.summary().ownerId()).orElse(caller.id()),
             old.map(stored -> stored.summary().createdEpochMillis()).orElse(now.toEpochMilli()),
             now.toEpochMilli(),
-            assessment.sharing());
+            assessment
+                .sharing()
+                .bind(
+                    old.map(stored -> stored.summary().sharing()).orElse(Sharing.OPEN),
+                    () -> users.loadRoleIds(key.tenant())),
+            before != null && ExecutableSpec.isSame(before, next)
+                ? old.get().summary().authorship()
+                : new Authorship(change.authorIds(), now.toEpochMilli()));
     StoredContent content = new StoredContent(summary, next.toString());
     String savedBy = caller.principal();
     boolean done =
         old.isPresent()
-            ? repository.replace(content, savedBy, beside)
+            ? repository.replace(content, savedBy, change.beside())
             : repository.insert(content, savedBy);
     return done ? Optional.of(content) : Optional.empty();
   }
@@ -191,7 +205,8 @@ public final class ContentWriter {
     if (!old.summary().mayEdit(caller)) {
       checkOwner(caller, old);
     }
-    if (!old.summary().isOwnedBy(caller) && !old.summary().sharing().equals(assessment.sharing())) {
+    if (!old.summary().isOwnedBy(caller)
+        && !old.summary().sharing().names().equals(assessment.sharing())) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Who may see and change the "

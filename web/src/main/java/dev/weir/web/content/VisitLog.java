@@ -37,7 +37,7 @@ public final class VisitLog {
 
   /** The caller opened an object. */
   public void visit(Caller caller, ContentKind kind, String slug) {
-    Visit visit = new Visit(caller.tenant(), caller.principal(), kind, slug);
+    Visit visit = new Visit(caller.tenant(), caller.id(), kind, slug);
     if (noted.asMap().putIfAbsent(visit, true) != null) {
       return;
     }

@@ -46,7 +46,7 @@ public final class ChartDataService {
       return rows;
     } catch (WeirException e) {
       if (query.filters().isEmpty()) {
-        health.failed(key, chart, e);
+        health.failed(caller, key, chart, e);
       }
       throw e;
     }

@@ -30,6 +30,14 @@ public final class DashboardLibrary {
     return found;
   }
 
+  /** Whether the dashboard exists and belongs to the caller. */
+  public boolean isOwnedBy(Caller caller, String slug) {
+    return cache
+        .find(caller.tenant(), slug)
+        .filter(found -> found.stored().summary().isOwnedBy(caller))
+        .isPresent();
+  }
+
   /** What the dashboard is stored under. */
   ContentKey key(Caller caller, String slug) {
     return new ContentKey(caller.tenant(), ContentKind.DASHBOARD, slug);

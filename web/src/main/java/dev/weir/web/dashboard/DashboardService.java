@@ -27,7 +27,9 @@ public final class DashboardService {
   /** Every dashboard of the tenant, by title. */
   public List<DashboardSummary> list(Caller caller) {
     Set<String> favourites = shelf.listFavourites(caller);
-    return shelf.list(caller).stream().map(summary -> summary(summary, favourites)).toList();
+    return shelf.list(caller).stream()
+        .map(summary -> summary(caller, summary, favourites))
+        .toList();
   }
 
   /**
@@ -117,8 +119,8 @@ public final class DashboardService {
     spec.path("charts").forEach(chart -> ((ObjectNode) chart).remove(List.of("sql", "query")));
   }
 
-  private DashboardSummary summary(ContentSummary summary, Set<String> favourites) {
-    String problem = shelf.findProblem(summary.key()).orElse(null);
+  private DashboardSummary summary(Caller caller, ContentSummary summary, Set<String> favourites) {
+    String problem = shelf.findProblem(caller, summary.key()).orElse(null);
     return new DashboardSummary(
         summary.key().slug(),
         summary.title(),

@@ -1,5 +1,6 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.ContentKind;
@@ -62,8 +63,9 @@ public record Dashboards(
   public Thumbnails thumbnails(
       DashboardLibrary library,
       CatalogService catalog,
+      OutputGuard guard,
       ReportReader reader,
       DocumentWriter writer) {
-    return new Thumbnails(library, catalog, reports, reader, writer, InstantSource.system());
+    return new Thumbnails(library, catalog, guard, reports, reader, writer, InstantSource.system());
   }
 }

@@ -3,7 +3,9 @@ package dev.weir.web.dashboard;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.database.ContentKey;
 import dev.weir.database.StoredContent;
 import dev.weir.report.document.DocumentWriter;
@@ -42,6 +44,7 @@ public final class Thumbnails implements AutoCloseable {
 
   private final DashboardLibrary library;
   private final CatalogService catalog;
+  private final OutputGuard guard;
   private final ChartSource charts;
   private final ReportReader reader;
   private final DocumentWriter writer;
@@ -64,12 +67,14 @@ public final class Thumbnails implements AutoCloseable {
   Thumbnails(
       DashboardLibrary library,
       CatalogService catalog,
+      OutputGuard guard,
       ChartSource charts,
       ReportReader reader,
       DocumentWriter writer,
       InstantSource clock) {
     this.library = library;
     this.catalog = catalog;
+    this.guard = guard;
     this.charts = charts;
     this.reader = reader;
     this.writer = writer;
@@ -82,11 +87,17 @@ public final class Thumbnails implements AutoCloseable {
    * @param version of the dashboard
    * @param tables whose rows it shows
    * @param state of these tables
+   * @param access the permissions with which it was rendered
    * @param png empty when it could not be drawn
    */
   @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
   private record Thumbnail(
-      long version, List<String> tables, List<String> state, Instant drawn, byte[] png) {}
+      long version,
+      List<String> tables,
+      List<String> state,
+      OutputAccess access,
+      Instant drawn,
+      byte[] png) {}
 
   /**
    * The picture of a dashboard as a PNG; none when there is none yet, or when the caller may not
@@ -98,12 +109,17 @@ public final class Thumbnails implements AutoCloseable {
     StoredContent dashboard = library.load(caller, slug).stored();
     Thumbnail held = kept.getIfPresent(dashboard.key());
     if (held == null || held.version() != dashboard.version()) {
-      if (catalog.mayRead(caller, dashboard.summary().relations(), false)) {
+      if (catalog.mayRead(caller, dashboard.summary().relations())) {
         draw(caller, dashboard);
       }
       return Optional.empty();
     }
-    if (!catalog.mayRead(caller, held.tables(), false)) {
+    if (!catalog.mayRead(caller, held.tables())) {
+      return Optional.empty();
+    }
+    if (!guard.forViewer(caller).allows(held.access())) {
+      // A table was replaced, or the image shows the catalog as another user sees it.
+      draw(caller, dashboard);
       return Optional.empty();
     }
     if (clock.instant().isAfter(held.drawn().plus(FRESH))
@@ -132,13 +148,15 @@ public final class Thumbnails implements AutoCloseable {
     Instant now = clock.instant();
     List<String> tables = dashboard.summary().relations();
     byte[] png = {};
+    OutputAccess access = OutputAccess.PUBLIC;
     try {
       ZonedDateTime asOf = now.atZone(ZoneOffset.UTC);
       ReportRows rows =
           reader.read(charts.load(caller, dashboard.key().slug(), Map.of(), asOf), asOf);
       // What the queries have read is surer than what was noted when the dashboard was stored.
       tables = rows.tables();
-      if (rows.failures() == 0 && catalog.mayRead(caller, tables, false)) {
+      access = rows.access();
+      if (rows.failures() == 0 && catalog.mayRead(caller, tables)) {
         png = writer.thumbnail(rows);
       }
     } catch (WeirException e) {
@@ -147,7 +165,8 @@ public final class Thumbnails implements AutoCloseable {
           .addKeyValue("reason", e.getMessage())
           .log("no picture of a dashboard");
     }
-    return new Thumbnail(dashboard.version(), tables, catalog.listStates(caller, tables), now, png);
+    return new Thumbnail(
+        dashboard.version(), tables, catalog.listStates(caller, tables), access, now, png);
   }
 
   @Override

@@ -2,15 +2,16 @@ package dev.weir.web.embed;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.GuestToken;
 import dev.weir.database.GuestTokenRepository;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.GuestAnswer;
+import dev.weir.web.api.GuestEntry;
 import dev.weir.web.api.GuestRequest;
-import dev.weir.web.catalog.MetaCalls;
 import dev.weir.web.dashboard.DashboardLibrary;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -19,8 +20,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +56,7 @@ public final class GuestService {
 
   private final GuestTokenRepository tokens;
   private final DashboardLibrary dashboards;
-  private final MetaCalls meta;
+  private final UserDirectory users;
   private final AuditLog audit;
   private final String publicUrl;
   private final InstantSource clock;
@@ -63,13 +67,13 @@ public final class GuestService {
   public GuestService(
       GuestTokenRepository tokens,
       DashboardLibrary dashboards,
-      MetaCalls meta,
+      UserDirectory users,
       AuditLog audit,
       String publicUrl,
       InstantSource clock) {
     this.tokens = tokens;
     this.dashboards = dashboards;
-    this.meta = meta;
+    this.users = users;
     this.audit = audit;
     this.publicUrl = publicUrl;
     this.clock = clock;
@@ -95,7 +99,7 @@ public final class GuestService {
           "Send {\"role\": \"sales\", \"sites\": [\"https://intranet.example\"]}.");
     }
     checkSites(request.sites());
-    checkRole(caller, dashboard, request.role());
+    String roleId = checkRole(caller, dashboard, request.role());
     long now = clock.millis();
     long expires = now + lifetimeSeconds(request.lifetimeSeconds()) * 1000;
     byte[] secret = new byte[SECRET_BYTES];
@@ -104,13 +108,7 @@ public final class GuestService {
     boolean kept =
         tokens.insert(
             new GuestToken(
-                hash(token),
-                caller.tenant(),
-                slug,
-                request.role(),
-                request.sites(),
-                caller.principal(),
-                expires),
+                hash(token), caller.tenant(), slug, roleId, request.sites(), caller.id(), expires),
             now,
             TOKENS_MAX);
     if (!kept) {
@@ -121,6 +119,45 @@ public final class GuestService {
     }
     audit.record(caller, "create", "Guest of role " + request.role() + " on " + slug, AuditLog.OK);
     return new GuestAnswer(publicUrl + "/embed/" + slug + "/" + token, expires);
+  }
+
+  /**
+   * The unexpired tokens of a dashboard.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  public List<GuestEntry> list(Caller caller, String slug) {
+    ContentSummary unused = owned(caller, slug);
+    Map<List<String>, Boolean> active = new HashMap<>();
+    return tokens.list(caller.tenant(), slug, clock.millis()).stream()
+        .map(
+            token ->
+                new GuestEntry(
+                    token.hash(),
+                    Ids.name(token.role()),
+                    token.sites(),
+                    Ids.name(token.madeBy()),
+                    token.expiresEpochMillis(),
+                    active.computeIfAbsent(
+                        List.of(token.role(), token.madeBy()),
+                        key -> findGuest(token).isPresent())))
+        .toList();
+  }
+
+  /**
+   * Revokes one token of a dashboard.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  public void remove(Caller caller, String slug, String id) {
+    ContentSummary unused = owned(caller, slug);
+    if (!id.matches("[0-9a-f]{64}") || !tokens.delete(caller.tenant(), slug, id)) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "The dashboard has no guest token with this id.",
+          "GET /api/v1/dashboards/" + slug + "/guests lists them.");
+    }
+    audit.record(caller, "revoke", "Guest on " + slug, AuditLog.OK);
   }
 
   /**
@@ -160,7 +197,25 @@ public final class GuestService {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED, "This token shows one dashboard and nothing else.", null);
     }
-    return Caller.ofRole(guest.tenant(), guest.role());
+    return findGuest(guest)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.UNAUTHENTICATED,
+                    "The user who embedded this dashboard no longer has permission to show it.",
+                    "Ask the operator of this site for a new link."));
+  }
+
+  /** The guest of a token, if its creator could create the same token now. */
+  private Optional<Caller> findGuest(GuestToken token) {
+    return users
+        .find(token.tenant(), token.madeBy())
+        .filter(
+            creator ->
+                creator.admin()
+                    || (creator.hasRole(token.role())
+                        && dashboards.isOwnedBy(creator, token.slug())))
+        .flatMap(creator -> users.findGuest(token.tenant(), token.role()));
   }
 
   /** The sites that may show the page of a token; none when it has ended. */
@@ -179,19 +234,14 @@ public final class GuestService {
     return dashboard;
   }
 
-  private void checkRole(Caller caller, ContentSummary dashboard, String role) {
-    boolean known =
-        caller.admin()
-            ? meta
-                .call(
-                    stub ->
-                        stub.listRoles(
-                            ListRolesRequest.newBuilder().setTenant(caller.tenant()).build()))
-                .getRolesList()
-                .stream()
-                .anyMatch(each -> each.getName().equals(role))
-            : caller.roles().contains(role);
-    if (!known) {
+  /** Returns the id of the role. */
+  private String checkRole(Caller caller, ContentSummary dashboard, String role) {
+    String roleId = users.loadRoleIds(caller.tenant()).apply(role);
+    Optional<Caller> guest =
+        users
+            .findGuest(caller.tenant(), roleId)
+            .filter(found -> caller.admin() || caller.hasRole(roleId));
+    if (guest.isEmpty()) {
       throw new WeirException(
           caller.admin() ? ErrorCode.RESOURCE_NOT_FOUND : ErrorCode.PERMISSION_DENIED,
           caller.admin()
@@ -199,12 +249,13 @@ public final class GuestService {
               : "You do not have the role '" + role + "'.",
           "Choose a role whose rows may be seen there.");
     }
-    if (!dashboard.mayRead(Caller.ofRole(caller.tenant(), role))) {
+    if (!dashboard.mayRead(guest.get())) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The dashboard is not shared with the role '" + role + "'.",
           "Share it with the role first.");
     }
+    return roleId;
   }
 
   private static void checkSites(List<String> sites) {

@@ -3,6 +3,7 @@ package dev.weir.web.home;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentSummary;
@@ -63,7 +64,9 @@ public final class HomeService {
     return new HomeAnswer(
         recent(caller, visits, all),
         favourites(caller),
-        Stream.concat(mentions(caller), attention(all).stream()).limit(ATTENTION_MAX).toList(),
+        Stream.concat(mentions(caller), attention(caller, all).stream())
+            .limit(ATTENTION_MAX)
+            .toList(),
         catalog.count(caller),
         visits.isEmpty());
   }
@@ -135,22 +138,22 @@ public final class HomeService {
 
   private static AttentionItem mention(ContentSummary notebook, NotebookComment comment) {
     return new AttentionItem(
-        comment.author() + " asks you in “" + notebook.title() + "”",
+        Ids.name(comment.author()) + " asks you in “" + notebook.title() + "”",
         comment.text().substring(0, Math.min(EXCERPT_MAX, comment.text().length())),
         "/n/" + comment.slug() + "#" + comment.cell());
   }
 
-  private List<AttentionItem> attention(List<ContentSummary> all) {
+  private List<AttentionItem> attention(Caller caller, List<ContentSummary> all) {
     return all.stream()
-        .flatMap(summary -> attention(summary).stream())
+        .flatMap(summary -> attention(caller, summary).stream())
         .limit(ATTENTION_MAX)
         .toList();
   }
 
-  private Optional<AttentionItem> attention(ContentSummary summary) {
+  private Optional<AttentionItem> attention(Caller caller, ContentSummary summary) {
     String path = summary.key().kind() == ContentKind.DASHBOARD ? "/d/" : "/n/";
     return health
-        .findProblem(summary.key())
+        .findProblem(caller, summary.key())
         .map(
             problem ->
                 new AttentionItem(
@@ -180,7 +183,7 @@ public final class HomeService {
         summary.title(),
         summary.updatedEpochMillis(),
         visited,
-        health.findProblem(summary.key()).isPresent() ? ContentState.FAILING : ContentState.READY);
+        health.isFailing(summary.key()) ? ContentState.FAILING : ContentState.READY);
   }
 
   private static ContentKind kind(String label) {

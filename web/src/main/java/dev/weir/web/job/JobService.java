@@ -2,6 +2,7 @@ package dev.weir.web.job;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFilter;
@@ -14,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** A principal's jobs; for an administrator, everybody's. Thread-safe. */
 public final class JobService {
   private final JobQueue queue;
+  private final OutputGuard guard;
 
-  public JobService(JobQueue queue) {
+  public JobService(JobQueue queue, OutputGuard guard) {
+    this.guard = guard;
     this.queue = queue;
   }
 
@@ -25,9 +28,10 @@ public final class JobService {
    * @param state null: any
    */
   public List<JobAnswer> list(Caller caller, @Nullable JobState state, int limit) {
-    String principal = caller.admin() ? null : caller.principal();
+    String principal = caller.admin() ? null : caller.id();
+    OutputGuard.Check check = guard.forViewer(caller);
     return queue.list(new JobFilter(caller.tenant(), principal, state, limit)).stream()
-        .map(JobAnswer::of)
+        .map(job -> JobAnswer.of(job, JobOutputs.error(job, check)))
         .toList();
   }
 
@@ -37,7 +41,7 @@ public final class JobService {
    * @throws WeirException RESOURCE_NOT_FOUND, also when it is somebody else's
    */
   public JobAnswer read(Caller caller, String id) {
-    return JobAnswer.of(require(caller, id));
+    return answer(caller, require(caller, id));
   }
 
   /**
@@ -47,7 +51,7 @@ public final class JobService {
    */
   public JobAnswer cancel(Caller caller, String id) {
     Job job = require(caller, id);
-    return JobAnswer.of(queue.cancel(job.id()).orElse(job));
+    return answer(caller, queue.cancel(job.id()).orElse(job));
   }
 
   /**
@@ -63,14 +67,23 @@ public final class JobService {
           "The job " + id + " is " + job.state() + ".",
           "Only one that is FAILED or CANCELLED can be tried again.");
     }
-    return JobAnswer.of(queue.retry(job.id()).orElse(job));
+    return answer(caller, queue.retry(job.id()).orElse(job));
   }
 
-  private Job require(Caller caller, String id) {
+  private JobAnswer answer(Caller caller, Job job) {
+    return JobAnswer.of(job, JobOutputs.error(job, guard.forViewer(caller)));
+  }
+
+  /**
+   * The job with all that it has stored, which the caller must not return unchecked.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, also for a job of another user
+   */
+  public Job require(Caller caller, String id) {
     return queue
         .find(id)
         .filter(job -> job.tenant().equals(caller.tenant()))
-        .filter(job -> caller.admin() || job.principal().equals(caller.principal()))
+        .filter(job -> caller.isAdminOr(job.principalId()))
         .orElseThrow(
             () ->
                 new WeirException(

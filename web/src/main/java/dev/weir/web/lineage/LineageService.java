@@ -3,6 +3,7 @@ package dev.weir.web.lineage;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.DerivationRepository;
 import dev.weir.database.StoredDerivation;
 import dev.weir.web.api.LineageAnswer;
@@ -105,13 +106,13 @@ public final class LineageService {
 
     private LineageStep step(StoredDerivation made, int distance) {
       boolean found = made.principal().isEmpty();
-      boolean own = caller.admin() || made.principal().equals(caller.principal());
+      boolean own = caller.isAdminOr(made.principal());
       return new LineageStep(
           made.target(),
           made.source(),
           distance,
           columns(made.columns()),
-          found ? null : made.principal(),
+          found ? null : Ids.name(made.principal()),
           found ? null : made.epochMillis(),
           found || !own ? null : made.statement());
     }

@@ -3,6 +3,7 @@ package dev.weir.web.lineage;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
@@ -94,7 +95,7 @@ public final class ReaderService {
     for (TableReader reader : readers) {
       users.merge(
           reader.principal(),
-          new ReadingUser(reader.principal(), reader.uses(), reader.lastEpochMillis()),
+          new ReadingUser(Ids.name(reader.principal()), reader.uses(), reader.lastEpochMillis()),
           (some, more) ->
               new ReadingUser(
                   some.user(),
@@ -179,11 +180,7 @@ public final class ReaderService {
     Map<String, List<TableReader>> bySql = new LinkedHashMap<>();
     repository
         .listQueries(
-            caller.tenant(),
-            table,
-            caller.admin() ? null : caller.principal(),
-            since,
-            STATEMENTS_MAX)
+            caller.tenant(), table, caller.admin() ? null : caller.id(), since, STATEMENTS_MAX)
         .forEach(
             query -> bySql.computeIfAbsent(query.sql(), unseen -> new ArrayList<>()).add(query));
     return bySql.entrySet().stream()
@@ -198,7 +195,10 @@ public final class ReaderService {
                         .orElse(0),
                     List.copyOf(
                         new TreeSet<>(
-                            entry.getValue().stream().map(TableReader::principal).toList()))))
+                            entry.getValue().stream()
+                                .map(TableReader::principal)
+                                .map(Ids::name)
+                                .toList()))))
         .sorted(Comparator.comparingLong(FrequentQuery::reads).reversed())
         .limit(QUERIES_MAX)
         .toList();

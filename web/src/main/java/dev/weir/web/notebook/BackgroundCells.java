@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.CellProgress;
@@ -19,6 +20,7 @@ import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.web.api.StartedCell;
 import dev.weir.web.content.Slug;
+import dev.weir.web.job.JobOutputs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +41,10 @@ final class BackgroundCells {
 
   private final QueryGateway gateway;
   private final JobQueue jobs;
+  private final OutputGuard guard;
 
-  BackgroundCells(QueryGateway gateway, JobQueue jobs) {
+  BackgroundCells(QueryGateway gateway, JobQueue jobs, OutputGuard guard) {
+    this.guard = guard;
     this.gateway = gateway;
     this.jobs = jobs;
   }
@@ -67,7 +71,7 @@ final class BackgroundCells {
         jobs.submit(
             NewJob.of(
                 caller.tenant(),
-                caller.principal(),
+                caller.id(),
                 BackgroundQuery.JOB_KIND,
                 spec.title() + " / " + name + ": " + cell.sql().strip().replaceAll("\\s+", " "),
                 write(query)));
@@ -76,16 +80,17 @@ final class BackgroundCells {
 
   /** Cells that the caller has left to the workers and that have not succeeded, newest first. */
   List<CellProgress> list(Caller caller, Slug slug) {
+    OutputGuard.Check check = guard.forViewer(caller);
     return LISTED.stream()
-        .map(state -> new JobFilter(caller.tenant(), caller.principal(), state, JOBS_MAX))
+        .map(state -> new JobFilter(caller.tenant(), caller.id(), state, JOBS_MAX))
         .flatMap(filter -> jobs.list(filter).stream())
         .filter(job -> job.kind().equals(BackgroundQuery.JOB_KIND))
-        .flatMap(job -> progress(job, slug).stream())
+        .flatMap(job -> progress(job, slug, check).stream())
         .sorted(Comparator.comparingLong(CellProgress::submittedEpochMillis).reversed())
         .toList();
   }
 
-  private static Optional<CellProgress> progress(Job job, Slug slug) {
+  private static Optional<CellProgress> progress(Job job, Slug slug, OutputGuard.Check check) {
     BackgroundQuery.Cell cell = read(job.arguments()).cell();
     if (cell == null || !cell.notebook().equals(slug.text())) {
       return Optional.empty();
@@ -99,7 +104,7 @@ final class BackgroundCells {
             job.progress().percent(),
             job.progress().message(),
             job.createdEpochMillis(),
-            job.error()));
+            JobOutputs.error(job, check)));
   }
 
   private static String write(BackgroundQuery query) {

@@ -67,7 +67,7 @@ final class CellRuns {
               caller.tenant(),
               slug.text(),
               ran.name(),
-              caller.principal(),
+              caller.id(),
               System.currentTimeMillis(),
               document.finish()));
     } catch (WeirException e) {

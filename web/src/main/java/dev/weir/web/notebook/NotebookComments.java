@@ -2,7 +2,9 @@ package dev.weir.web.notebook;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
@@ -14,7 +16,6 @@ import dev.weir.queue.NotebookNews;
 import dev.weir.web.api.CommentAnswer;
 import dev.weir.web.api.CommentRequest;
 import dev.weir.web.api.PersonAnswer;
-import dev.weir.web.catalog.People;
 import dev.weir.web.content.ContentShelf;
 import dev.weir.web.content.ContentWriter;
 import dev.weir.web.content.Slug;
@@ -44,19 +45,19 @@ public final class NotebookComments {
 
   private final ContentShelf<Notebook, StoredContent> shelf;
   private final NotebookCommentRepository comments;
-  private final People people;
+  private final UserDirectory users;
   private final NotebookNews news;
   private final InstantSource clock;
 
   NotebookComments(
       ContentShelf<Notebook, StoredContent> shelf,
       NotebookCommentRepository comments,
-      People people,
+      UserDirectory users,
       NotebookNews news,
       InstantSource clock) {
     this.shelf = shelf;
     this.comments = comments;
-    this.people = people;
+    this.users = users;
     this.news = news;
     this.clock = clock;
   }
@@ -98,7 +99,7 @@ public final class NotebookComments {
             id,
             first == null ? id : first.thread(),
             cell,
-            caller.principal(),
+            caller.id(),
             clock.millis(),
             null,
             text);
@@ -131,7 +132,7 @@ public final class NotebookComments {
     if (!isDeletable(caller, notebook, comment)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "The comment is " + comment.author() + "'s.",
+          "The comment is " + Ids.name(comment.author()) + "'s.",
           "Ask them, or " + notebook.owner() + ", whose notebook it is.");
     }
     comments.delete(comment);
@@ -147,7 +148,7 @@ public final class NotebookComments {
   public List<PersonAnswer> findPeople(Caller caller, String slug, String text) {
     ContentSummary notebook = open(caller, slug);
     String wanted = text.toLowerCase(Locale.ROOT);
-    return people.list(caller.tenant()).stream()
+    return users.list(caller.tenant()).stream()
         .filter(notebook::mayRead)
         .filter(
             person ->
@@ -208,7 +209,7 @@ public final class NotebookComments {
       return List.of();
     }
     List<Caller> asked =
-        people.list(notebook.key().tenant()).stream()
+        users.list(notebook.key().tenant()).stream()
             .filter(person -> isMentioned(text, person.principal()))
             .toList();
     for (Caller person : asked) {
@@ -218,7 +219,7 @@ public final class NotebookComments {
             "Share it with one of their roles first, or write the name without '@'.");
       }
     }
-    return asked.stream().map(Caller::principal).toList();
+    return asked.stream().map(Caller::id).toList();
   }
 
   private static boolean isMentioned(String text, String name) {
@@ -231,7 +232,7 @@ public final class NotebookComments {
 
   private static boolean isDeletable(
       Caller caller, ContentSummary notebook, NotebookComment comment) {
-    return notebook.isOwnedBy(caller) || comment.author().equals(caller.principal());
+    return notebook.isOwnedBy(caller) || comment.author().equals(caller.id());
   }
 
   private static CommentAnswer answer(
@@ -240,7 +241,7 @@ public final class NotebookComments {
         comment.id(),
         comment.thread(),
         comment.cell(),
-        comment.author(),
+        Ids.name(comment.author()),
         comment.text(),
         comment.writtenEpochMillis(),
         comment.resolvedBy(),

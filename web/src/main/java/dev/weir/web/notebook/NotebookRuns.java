@@ -9,8 +9,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.Ids;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.schedule.Timetable;
 import dev.weir.database.ContentKey;
@@ -19,7 +20,6 @@ import dev.weir.database.NotebookRun;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.web.api.CellRun;
 import dev.weir.web.api.NotebookRunAnswer;
-import dev.weir.web.catalog.CatalogService;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -36,23 +36,22 @@ final class NotebookRuns {
 
   private final NotebookRunRepository runs;
   private final NotebookResultRepository results;
-  private final CatalogService catalog;
+  private final OutputGuard guard;
   private final InstantSource clock;
 
   NotebookRuns(
       NotebookRunRepository runs,
       NotebookResultRepository results,
-      CatalogService catalog,
+      OutputGuard guard,
       InstantSource clock) {
     this.runs = runs;
     this.results = results;
-    this.catalog = catalog;
+    this.guard = guard;
     this.clock = clock;
   }
 
   /**
-   * The last run with those of its results that the caller may see: all of an own notebook, and
-   * otherwise those of cells whose tables the caller sees whole.
+   * The last run with those of its results that the caller may see.
    *
    * @throws WeirException RESOURCE_NOT_FOUND when it has not run yet
    */
@@ -67,11 +66,11 @@ final class NotebookRuns {
                         "Give it a schedule, or open it and run its cells."));
     return new NotebookRunAnswer(
         run.job(),
-        run.owner(),
+        Ids.name(run.owner()),
         run.succeeded(),
         run.startedEpochMillis(),
         run.endedEpochMillis(),
-        seen(caller, run.owner(), run.document()));
+        seen(guard.forViewer(caller), run.owner(), run.document()));
   }
 
   /**
@@ -79,12 +78,13 @@ final class NotebookRuns {
    * in {@link #read}.
    */
   List<CellRun> readResults(Caller caller, String slug) {
+    OutputGuard.Check check = guard.forViewer(caller);
     Map<String, CellRun> newest = new LinkedHashMap<>();
     runs.find(caller.tenant(), slug).stream()
-        .flatMap(run -> seen(caller, run.owner(), run.document()).stream())
+        .flatMap(run -> seen(check, run.owner(), run.document()).stream())
         .forEach(cell -> newest.put(cell.name(), cell));
     results.list(caller.tenant(), slug).stream()
-        .flatMap(result -> seen(caller, result.owner(), result.document()).stream())
+        .flatMap(result -> seen(check, result.owner(), result.document()).stream())
         .forEach(cell -> newest.merge(cell.name(), cell, NotebookRuns::newer));
     return List.copyOf(newest.values());
   }
@@ -92,7 +92,8 @@ final class NotebookRuns {
   /** What somebody gave a cell who ran it last, when the caller may see it. */
   List<CellRun> readResult(Caller caller, String slug, String cell) {
     return results.find(caller.tenant(), slug, cell).stream()
-        .flatMap(result -> seen(caller, result.owner(), result.document()).stream())
+        .flatMap(
+            result -> seen(guard.forViewer(caller), result.owner(), result.document()).stream())
         .toList();
   }
 
@@ -102,15 +103,9 @@ final class NotebookRuns {
         : other;
   }
 
-  private List<CellRun> seen(Caller caller, String owner, String document) {
-    boolean own = caller.principal().equals(owner);
+  private static List<CellRun> seen(OutputGuard.Check check, String producerId, String document) {
     return cells(document).stream()
-        .filter(
-            cell ->
-                catalog.mayRead(
-                    caller,
-                    cell.status().stats().tables().stream().map(PinnedTable::name).toList(),
-                    own))
+        .filter(cell -> check.allows(cell.status(), producerId))
         .toList();
   }
 
@@ -123,7 +118,7 @@ final class NotebookRuns {
   }
 
   /** Puts the last and the next run into the status of a notebook. */
-  void addTo(ContentKey key, ObjectNode resource) {
+  void addTo(Caller caller, ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     Optional<NotebookRun> last = runs.findWithoutResults(key.tenant(), key.slug());
     last.ifPresent(
@@ -131,7 +126,11 @@ final class NotebookRuns {
           status.put("lastRunTime", text(Instant.ofEpochMilli(run.startedEpochMillis())));
           status.put("lastRunState", run.succeeded() ? "Succeeded" : "Failed");
           if (run.failure() != null) {
-            status.put("lastError", run.failure());
+            status.put(
+                "lastError",
+                guard.forViewer(caller).allows(run.failureAccess())
+                    ? run.failure()
+                    : OutputGuard.HIDDEN_ERROR);
           }
         });
     JsonNode schedule = resource.at("/spec/schedule");

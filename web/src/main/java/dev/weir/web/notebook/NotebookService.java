@@ -20,6 +20,7 @@ import dev.weir.web.api.NotebookRunAnswer;
 import dev.weir.web.api.NotebookSummary;
 import dev.weir.web.api.StartedCell;
 import dev.weir.web.api.VersionAnswer;
+import dev.weir.web.content.ContentChange;
 import dev.weir.web.content.ContentShelf;
 import dev.weir.web.content.Slug;
 import dev.weir.web.together.CellNames;
@@ -66,7 +67,9 @@ public final class NotebookService {
   /** Every notebook of the tenant, by title. */
   public List<NotebookSummary> list(Caller caller) {
     Set<String> favourites = shelf.listFavourites(caller);
-    return shelf.list(caller).stream().map(summary -> summary(summary, favourites)).toList();
+    return shelf.list(caller).stream()
+        .map(summary -> summary(caller, summary, favourites))
+        .toList();
   }
 
   /**
@@ -96,7 +99,7 @@ public final class NotebookService {
     Notebook next = shelf.parse(name, json);
     StoredBeside beside =
         shelf.find(caller, name).map(old -> renamed(old, next)).orElse(StoredBeside.NOTHING);
-    StoredContent stored = shelf.put(caller, name, json, version, beside);
+    StoredContent stored = shelf.put(caller, name, json, ContentChange.by(caller, version, beside));
     together.changed(caller.tenant(), stored.key().slug());
     return answer(caller, stored);
   }
@@ -211,7 +214,8 @@ public final class NotebookService {
    * Puts the last and the next run into the status of a notebook, of which another copy is kept.
    */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
-    runs.addTo(new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
+    runs.addTo(
+        caller, new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
   }
 
   /** Lets comments follow cells that have another name now. */
@@ -225,7 +229,7 @@ public final class NotebookService {
   private NotebookAnswer answer(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
     ObjectNode document = shelf.document(stored);
-    runs.addTo(stored.key(), document);
+    runs.addTo(caller, stored.key(), document);
     return new NotebookAnswer(
         slug,
         document,
@@ -235,8 +239,8 @@ public final class NotebookService {
         shelf.isEditable(caller, stored, document));
   }
 
-  private NotebookSummary summary(ContentSummary summary, Set<String> favourites) {
-    String problem = shelf.findProblem(summary.key()).orElse(null);
+  private NotebookSummary summary(Caller caller, ContentSummary summary, Set<String> favourites) {
+    String problem = shelf.findProblem(caller, summary.key()).orElse(null);
     return new NotebookSummary(
         summary.key().slug(),
         summary.title(),

@@ -1,5 +1,7 @@
 package dev.weir.web.notebook;
 
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.ContentKind;
@@ -12,8 +14,6 @@ import dev.weir.queue.Coordination;
 import dev.weir.queue.NotebookNews;
 import dev.weir.queue.Topics;
 import dev.weir.report.rows.ChartSource;
-import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.catalog.People;
 import dev.weir.web.content.ContentCache;
 import dev.weir.web.content.ContentShelf;
 import dev.weir.web.together.SharedNotebooks;
@@ -38,9 +38,9 @@ public final class Notebooks {
       ContentCache<StoredContent> cache,
       ContentShelf.Parts parts,
       MetadataDatabase database,
-      CatalogService catalog,
+      OutputGuard guard,
       Coordination coordination,
-      People people) {
+      UserDirectory users) {
     NotebookAssessor assessor = new NotebookAssessor(gateway::describe, publicUrl);
     NotebookAssessor typed = new NotebookAssessor(new RecentDescriptions(gateway), publicUrl);
     Topics topics = coordination.topics();
@@ -50,18 +50,18 @@ public final class Notebooks {
     return new NotebookService(
         shelf,
         new NotebookRuns(
-            new NotebookRunRepository(database), results, catalog, InstantSource.system()),
+            new NotebookRunRepository(database), results, guard, InstantSource.system()),
         new CellRuns(gateway, results, new NotebookNews(topics)),
-        new BackgroundCells(gateway, coordination.jobs()),
+        new BackgroundCells(gateway, coordination.jobs(), guard),
         new SharedNotebooks(
             new ContentShelf<>(ContentKind.NOTEBOOK, Notebook.class, typed::assess, cache, parts),
             database,
             topics,
-            people),
+            users),
         new NotebookComments(
             shelf,
             new NotebookCommentRepository(database),
-            people,
+            users,
             new NotebookNews(topics),
             InstantSource.system()));
   }

@@ -2,6 +2,7 @@ package dev.weir.web.remote;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 
@@ -11,15 +12,16 @@ final class LostQuery {
 
   static QueryStatus of(QueryStatus last, WeirException reason) {
     return new QueryStatus(
-        last.id(),
-        last.sql(),
-        last.principal(),
-        last.origin(),
-        QueryState.FAILED,
-        last.statementKind(),
-        last.columns(),
-        last.stats(),
-        ErrorBody.of(reason, last.id()).error(),
-        last.submittedEpochMillis());
+            last.id(),
+            last.sql(),
+            last.principal(),
+            last.origin(),
+            QueryState.FAILED,
+            last.statementKind(),
+            last.columns(),
+            last.stats(),
+            ErrorBody.of(reason, last.id()).error(),
+            last.submittedEpochMillis())
+        .withAccess(OutputAccess.PUBLIC);
   }
 }

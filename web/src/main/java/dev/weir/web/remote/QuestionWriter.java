@@ -54,6 +54,9 @@ final class QuestionWriter {
         .setDisplayName(caller.displayName())
         .addAllRoles(caller.roles())
         .setAdmin(caller.admin())
+        .setId(caller.id())
+        .putAllRoleRevisions(caller.roleRevisions())
+        .addAllLimitedBy(caller.limitedBy())
         .build();
   }
 

@@ -12,6 +12,7 @@ import dev.weir.crds.report.Recipient;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportSpec;
+import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.crds.validation.Problem;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.web.chart.QueryChecks;
@@ -65,6 +66,10 @@ final class ReportAssessor {
           check(caller, slug, content, "notebookRef", content.notebookRef(), notebooks));
     }
     for (int i = 0; i < spec.recipients().size(); i++) {
+      WebhookRecipient webhook = spec.recipients().get(i).webhook();
+      if (webhook != null) {
+        webhook.requireUsableBy(caller);
+      }
       checkRecipient("spec.recipients[" + i + "]", spec.recipients().get(i), problems);
     }
     if (spec.failuresTo() != null) {

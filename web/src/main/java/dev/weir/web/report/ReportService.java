@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.schedule.Schedule;
@@ -53,6 +54,7 @@ public final class ReportService {
   private final ContentCache<Report> cache;
   private final ReportRunRepository runs;
   private final JobQueue queue;
+  private final OutputGuard guard;
   private final ReportReader reader;
   private final DocumentWriter writer;
   private final InstantSource clock;
@@ -62,6 +64,7 @@ public final class ReportService {
       ContentCache<Report> cache,
       ReportRunRepository runs,
       JobQueue queue,
+      OutputGuard guard,
       ReportReader reader,
       DocumentWriter writer,
       InstantSource clock) {
@@ -69,6 +72,7 @@ public final class ReportService {
     this.cache = cache;
     this.runs = runs;
     this.queue = queue;
+    this.guard = guard;
     this.reader = reader;
     this.writer = writer;
     this.clock = clock;
@@ -79,11 +83,11 @@ public final class ReportService {
     return shelf.list(caller).stream()
         .flatMap(summary -> cache.find(caller.tenant(), summary.key().slug()).stream())
         .filter(entry -> isOwn(caller, entry.stored()))
-        .map(entry -> summary(entry.stored()))
+        .map(entry -> summary(caller, entry.stored()))
         .toList();
   }
 
-  private ReportSummary summary(StoredContent stored) {
+  private ReportSummary summary(Caller caller, StoredContent stored) {
     ObjectNode document = shelf.document(stored);
     return new ReportSummary(
         stored.key().slug(),
@@ -91,7 +95,7 @@ public final class ReportService {
         stored.summary().owner(),
         document.at("/spec/suspend").asBoolean(),
         next(document).map(Instant::toEpochMilli).orElse(null),
-        last(stored.key(), 1).stream().findFirst().map(ReportRunAnswer::of).orElse(null));
+        last(caller, stored.key(), 1).stream().findFirst().map(ReportRunAnswer::of).orElse(null));
   }
 
   /**
@@ -144,7 +148,8 @@ public final class ReportService {
         queue.submit(
             NewJob.of(
                 caller.tenant(),
-                stored.summary().owner(),
+                // The owner must be able to follow the job, whoever its author is.
+                stored.summary().ownerId(),
                 ContentKind.REPORT.label(),
                 "Report " + Slug.parse(slug).label(),
                 JsonNodeFactory.instance
@@ -171,13 +176,13 @@ public final class ReportService {
 
   /** Puts the last and the next run into the status of a report, of which another copy is kept. */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
-    addTo(new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text()), resource);
+    addTo(caller, new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text()), resource);
   }
 
-  private void addTo(ContentKey key, ObjectNode resource) {
+  private void addTo(Caller caller, ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     next(resource).ifPresent(next -> status.put("nextRunTime", text(next)));
-    List<ReportRun> last = last(key, 1);
+    List<ReportRun> last = last(caller, key, 1);
     if (last.isEmpty()) {
       return;
     }
@@ -205,22 +210,40 @@ public final class ReportService {
 
   private ReportAnswer answer(Caller caller, StoredContent stored) {
     ObjectNode document = shelf.document(stored);
-    addTo(stored.key(), document);
+    addTo(caller, stored.key(), document);
     return new ReportAnswer(
         stored.key().slug(),
         document,
         stored.version(),
         stored.summary().owner(),
         shelf.isEditable(caller, stored, document),
-        last(stored.key(), RUNS_SHOWN).stream().map(ReportRunAnswer::of).toList());
+        last(caller, stored.key(), RUNS_SHOWN).stream().map(ReportRunAnswer::of).toList());
   }
 
-  private List<ReportRun> last(ContentKey key, int limit) {
-    return runs.list(key.tenant(), key.slug(), limit);
+  /** The latest runs, without the messages and alert states that the caller may not see. */
+  private List<ReportRun> last(Caller caller, ContentKey key, int limit) {
+    OutputGuard.Check check = guard.forViewer(caller);
+    return runs.list(key.tenant(), key.slug(), limit).stream()
+        .map(run -> check.allows(run.access()) ? run : hidden(run))
+        .toList();
+  }
+
+  private static ReportRun hidden(ReportRun run) {
+    return new ReportRun(
+        run.tenant(),
+        run.slug(),
+        run.job(),
+        run.state(),
+        run.startedEpochMillis(),
+        run.endedEpochMillis(),
+        null,
+        run.sent(),
+        run.message().isEmpty() ? "" : OutputGuard.HIDDEN_ERROR,
+        null);
   }
 
   private static boolean isOwn(Caller caller, StoredContent stored) {
-    return caller.admin() || stored.summary().owner().equals(caller.principal());
+    return stored.summary().isOwnedBy(caller);
   }
 
   private Optional<Instant> next(JsonNode resource) {

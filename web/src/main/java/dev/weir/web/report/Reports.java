@@ -1,5 +1,6 @@
 package dev.weir.web.report;
 
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.report.Report;
 import dev.weir.database.ContentKind;
@@ -44,6 +45,7 @@ public record Reports(ReportService service, ReportReader reader, DocumentWriter
       ContentShelf.Parts parts,
       MetadataDatabase database,
       JobQueue queue,
+      OutputGuard guard,
       long recheckMillis) {
     InstantSource clock = InstantSource.system();
     ReportReader reader = new ReportReader(gateway, dashboards, notebooks);
@@ -60,7 +62,7 @@ public record Reports(ReportService service, ReportReader reader, DocumentWriter
         new ContentShelf<>(ContentKind.REPORT, Report.class, assessor::assess, cache, parts);
     return new Reports(
         new ReportService(
-            shelf, cache, new ReportRunRepository(database), queue, reader, writer, clock),
+            shelf, cache, new ReportRunRepository(database), queue, guard, reader, writer, clock),
         reader,
         writer);
   }

@@ -8,6 +8,7 @@ import dev.weir.web.api.DashboardPdfRequest;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.FilterOptions;
 import dev.weir.web.api.GuestAnswer;
+import dev.weir.web.api.GuestEntry;
 import dev.weir.web.api.GuestRequest;
 import dev.weir.web.api.RowsAnswer;
 import dev.weir.web.api.VersionAnswer;
@@ -207,6 +208,26 @@ public class DashboardEndpoint {
       @PathParam("slug") String slug,
       @RequestBody(required = true) GuestRequest guest) {
     return guests.add(Callers.of(request), slug, guest);
+  }
+
+  /** The guest tokens of a dashboard. */
+  @GET
+  @Path("/{slug}/guests")
+  @Operation(operationId = "listGuests", summary = "The unexpired guest tokens of the dashboard")
+  public List<GuestEntry> listGuests(
+      @Context ContainerRequestContext request, @PathParam("slug") String slug) {
+    return guests.list(Callers.of(request), slug);
+  }
+
+  /** Revokes one guest token. */
+  @DELETE
+  @Path("/{slug}/guests/{id}")
+  @Operation(operationId = "removeGuest", summary = "Revokes one guest token of the dashboard")
+  public void removeGuest(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("id") String id) {
+    guests.remove(Callers.of(request), slug, id);
   }
 
   /** Ends every token with which other sites show a dashboard. */

@@ -141,7 +141,9 @@ public class LiveSocket {
       case Ping ping -> ping.pong();
       case Join join -> {
         leave(socket);
-        Visit visit = notebooks.join(new SocketVisitor(socket, caller), join.notebook());
+        Visit visit =
+            notebooks.join(
+                new SocketVisitor(socket, caller, client(socket)::recheck), join.notebook());
         socket.userData().put(VISIT, visit);
         if (socket.isClosed()) {
           // Closed meanwhile, so that nobody else ends the visit.

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
+import org.eclipse.microprofile.openapi.models.Components;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.media.Schema;
@@ -61,6 +62,7 @@ public class OpenApiShape implements OASFilter {
         applyNullness(type, schema);
       }
     }
+    removeAccess(document.getComponents());
     KnownValues.addTo(schemas);
     ResourceSchemas.addTo(document.getComponents());
     document
@@ -71,6 +73,15 @@ public class OpenApiShape implements OASFilter {
                 .type(SecurityScheme.Type.HTTP)
                 .scheme("bearer")
                 .description("An API token, or the cookie that signing in sets."));
+  }
+
+  /** {@link StrictJson} leaves this field out of responses. */
+  private static void removeAccess(Components components) {
+    Schema status = components.getSchemas().get("QueryStatus");
+    if (status != null) {
+      status.removeProperty("access");
+    }
+    List.of("OutputAccess", "Source", "Producer").forEach(components::removeSchema);
   }
 
   private static void removeForeignPaths(OpenAPI document) {

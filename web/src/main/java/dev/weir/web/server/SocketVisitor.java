@@ -5,6 +5,7 @@ import dev.weir.web.together.Visitor;
 import io.quarkus.websockets.next.WebSocketConnection;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** Somebody who has a notebook open in a browser. Thread-safe. */
 final class SocketVisitor implements Visitor {
@@ -18,9 +19,11 @@ final class SocketVisitor implements Visitor {
 
   private final WebSocketConnection socket;
   private final Caller caller;
+  private final Supplier<Caller> identity;
   private final AtomicLong waiting = new AtomicLong();
 
-  SocketVisitor(WebSocketConnection socket, Caller caller) {
+  SocketVisitor(WebSocketConnection socket, Caller caller, Supplier<Caller> identity) {
+    this.identity = identity;
     this.socket = socket;
     this.caller = caller;
   }
@@ -28,6 +31,11 @@ final class SocketVisitor implements Visitor {
   @Override
   public Caller caller() {
     return caller;
+  }
+
+  @Override
+  public Caller recheck() {
+    return identity.get();
   }
 
   @Override

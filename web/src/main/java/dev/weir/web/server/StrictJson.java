@@ -1,7 +1,9 @@
 package dev.weir.web.server;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.query.QueryStatus;
 import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
 
@@ -13,5 +15,10 @@ public class StrictJson implements ObjectMapperCustomizer {
     mapper.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     mapper.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
     mapper.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    mapper.addMixIn(QueryStatus.class, WithoutAccess.class);
   }
+
+  /** The permissions behind a result are stored with it, but are not part of the API. */
+  @JsonIgnoreProperties("access")
+  private abstract static class WithoutAccess {}
 }

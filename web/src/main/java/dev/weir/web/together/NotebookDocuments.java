@@ -15,11 +15,13 @@ import dev.weir.database.NotebookCommentRepository;
 import dev.weir.database.NotebookDocument;
 import dev.weir.database.NotebookDocumentRepository;
 import dev.weir.database.StoredContent;
+import dev.weir.web.content.ContentChange;
 import dev.weir.web.content.ContentShelf;
 import dev.weir.web.content.ContentWriter;
 import dev.weir.web.content.Slug;
 import dev.weir.web.together.NotebookScript.Change;
 import dev.weir.web.together.NotebookScript.Reading;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -75,6 +77,14 @@ final class NotebookDocuments {
     return shelf.isEditable(caller, stored, shelf.document(stored));
   }
 
+  /** Whether the caller may see the notebook; true if it was deleted, which ends every visit. */
+  boolean isReadable(Caller caller, String slug) {
+    return shelf
+        .find(caller, Slug.parse(slug))
+        .map(stored -> stored.summary().mayRead(caller))
+        .orElse(true);
+  }
+
   /**
    * The document of a notebook as it is stored now.
    *
@@ -110,7 +120,11 @@ final class NotebookDocuments {
     Change change = script.change(document.savedParts(), spec(stored));
     boolean unused =
         documents.take(
-            document, stored.version(), stored.summary().owner(), change.state(), change.edit());
+            document,
+            stored.version(),
+            stored.summary().authorship().userIds().getFirst(),
+            change.state(),
+            change.edit());
   }
 
   /**
@@ -125,10 +139,15 @@ final class NotebookDocuments {
         return;
       }
       NotebookDocument document = found.get();
+      List<String> authors = documents.listUnsavedEditors(document);
+      if (authors.isEmpty()) {
+        // Another web server has saved and compacted these edits meanwhile.
+        continue;
+      }
       Reading reading = script.read(document);
       if (reading.settling() != null) {
-        OptionalLong unused = documents.add(document.id(), caller.principal(), reading.settling());
-      } else if (store(caller, slug, document, reading.spec())) {
+        OptionalLong unused = documents.add(document.id(), authors.getFirst(), reading.settling());
+      } else if (store(caller, slug, document, reading.spec(), authors)) {
         return;
       }
     }
@@ -136,7 +155,8 @@ final class NotebookDocuments {
   }
 
   /** False when somebody else has stored the notebook meanwhile. */
-  private boolean store(Caller caller, String slug, NotebookDocument document, String spec) {
+  private boolean store(
+      Caller caller, String slug, NotebookDocument document, String spec, List<String> authors) {
     if (spec.length() > LETTERS_MAX) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
@@ -163,11 +183,13 @@ final class NotebookDocuments {
               caller,
               Slug.parse(slug),
               resource.toString(),
-              OptionalLong.of(document.version()),
-              NotebookDocumentRepository.saved(document, state)
-                  .and(
-                      NotebookCommentRepository.renamed(
-                          key(caller, slug), CellNames.renamed(before, next))));
+              new ContentChange(
+                  OptionalLong.of(document.version()),
+                  NotebookDocumentRepository.saved(document, state)
+                      .and(
+                          NotebookCommentRepository.renamed(
+                              key(caller, slug), CellNames.renamed(before, next))),
+                  authors));
       if (stored.version() == document.version()) {
         // It said so already, and was not written again.
         documents.save(document, state);

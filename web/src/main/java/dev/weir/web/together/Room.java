@@ -112,7 +112,7 @@ final class Room {
    *     UNAVAILABLE: it was not kept
    */
   void edit(Visitor visitor, byte[] edit) {
-    Caller caller = visitor.caller();
+    Caller caller = visitor.recheck();
     if (!all.documents().isEditable(caller, slug)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
@@ -124,19 +124,22 @@ final class Room {
     synchronized (this) {
       id = document;
     }
-    OptionalLong number = all.repository().add(id, caller.principal(), edit);
+    OptionalLong number = all.repository().add(id, caller.id(), edit);
     if (number.isEmpty()) {
       visitor.restart();
       return;
     }
     visitor.send(TogetherMessages.SAVED);
     all.publish(tenant, slug, "");
-    look(visitor, number.getAsLong());
     saveSoon(caller, SAVE_MILLIS);
+    look(visitor, number.getAsLong());
   }
 
   /** Tells the others where somebody is. */
   void tell(Visitor from, String state) {
+    if (!visitors.contains(from)) {
+      return;
+    }
     String message = TogetherMessages.presence(from.caller(), state);
     sendAll(message, from);
     all.publish(tenant, slug, message);
@@ -170,6 +173,7 @@ final class Room {
     if (closed) {
       return;
     }
+    visitors.forEach(this::checkAccess);
     Optional<Progress> found = all.repository().findProgress(tenant, slug);
     if (!found.map(Progress::document).orElse("").equals(document)) {
       // The notebook is gone, or its document was begun.
@@ -193,6 +197,26 @@ final class Room {
       Caller reader = visitors.getFirst().caller();
       all.later(0, () -> take(reader));
     }
+  }
+
+  /**
+   * Disconnects a visitor who may no longer see the notebook. The client reconnects, and the
+   * refusal of that request tells the user why.
+   *
+   * @throws WeirException UNAVAILABLE: nothing may be sent until permissions can be checked
+   */
+  private void checkAccess(Visitor visitor) {
+    try {
+      if (all.documents().isReadable(visitor.recheck(), slug)) {
+        return;
+      }
+    } catch (WeirException e) {
+      if (e.code() != ErrorCode.UNAUTHENTICATED) {
+        throw e;
+      }
+    }
+    visitors.remove(visitor);
+    visitor.restart();
   }
 
   private void send(NotebookEdit edit, @Nullable Visitor but) {

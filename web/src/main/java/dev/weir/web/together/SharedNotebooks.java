@@ -1,6 +1,7 @@
 package dev.weir.web.together;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.ContentRepository;
@@ -10,12 +11,10 @@ import dev.weir.database.StoredContent;
 import dev.weir.database.UnsavedNotebook;
 import dev.weir.queue.NotebookNews;
 import dev.weir.queue.Topics;
-import dev.weir.web.catalog.People;
 import dev.weir.web.content.ContentShelf;
 import dev.weir.web.content.Slug;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,7 +43,7 @@ public final class SharedNotebooks implements AutoCloseable {
   private static final int MESSAGES_MAX = 32;
 
   private final NotebookNews news;
-  private final People people;
+  private final UserDirectory users;
   private final NotebookDocumentRepository repository;
   private final NotebookDocuments documents;
   private final NotebookScript script = new NotebookScript();
@@ -65,9 +64,9 @@ public final class SharedNotebooks implements AutoCloseable {
       ContentShelf<Notebook, StoredContent> shelf,
       MetadataDatabase database,
       Topics topics,
-      People people) {
+      UserDirectory users) {
     this.news = new NotebookNews(topics);
-    this.people = people;
+    this.users = users;
     this.repository = new NotebookDocumentRepository(database);
     this.documents =
         new NotebookDocuments(shelf, new ContentRepository(database), repository, script);
@@ -229,16 +228,10 @@ public final class SharedNotebooks implements AutoCloseable {
       now.put(each, times);
       // Once: what could not be stored then cannot be until somebody changes it.
       if (times == 2) {
-        findEditor(each).ifPresent(editor -> save(editor, each.slug()));
+        users.find(each.tenant(), each.editor()).ifPresent(editor -> save(editor, each.slug()));
       }
     }
     unsaved = now;
-  }
-
-  private Optional<Caller> findEditor(UnsavedNotebook notebook) {
-    return people.list(notebook.tenant()).stream()
-        .filter(person -> person.principal().equals(notebook.editor()))
-        .findFirst();
   }
 
   @Override

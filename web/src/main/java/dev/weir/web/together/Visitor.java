@@ -1,11 +1,22 @@
 package dev.weir.web.together;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 
-/** Somebody who has a notebook open, at the other end of a live socket. None of its calls waits. */
+/**
+ * Somebody who has a notebook open, at the other end of a live socket. Only {@link #recheck}
+ * blocks.
+ */
 public interface Visitor {
   /** Who it is. */
   Caller caller();
+
+  /**
+   * The user with its current roles.
+   *
+   * @throws WeirException UNAUTHENTICATED when its token or session has ended
+   */
+  Caller recheck();
 
   /** Sends a message. */
   void send(String message);

@@ -65,6 +65,7 @@ public final class TokenService {
             .setPrincipal(user)
             .setLifetimeSeconds(lifetimeSeconds(request.lifetimeSeconds()))
             .setLabel(label)
+            .setParentTokenId(caller.tokenId())
             .build();
     CreateTokenResponse made = create(message);
     audit.record(caller, "create", "Token " + made.getTokenId() + " of " + user, AuditLog.OK);
@@ -74,7 +75,16 @@ public final class TokenService {
         user,
         label,
         made.getCreatedEpochMillis(),
-        made.getExpiresEpochMillis());
+        made.getExpiresEpochMillis(),
+        warnings(message, made));
+  }
+
+  private static List<String> warnings(CreateTokenRequest request, CreateTokenResponse created) {
+    long lifetimeMillis = created.getExpiresEpochMillis() - created.getCreatedEpochMillis();
+    return lifetimeMillis >= Duration.ofSeconds(request.getLifetimeSeconds()).toMillis()
+        ? List.of()
+        : List.of(
+            "The token expires earlier than requested, together with the token that created it.");
   }
 
   private CreateTokenResponse create(CreateTokenRequest message) {
@@ -115,7 +125,7 @@ public final class TokenService {
   }
 
   /**
-   * Makes a token useless at once, that of the call included.
+   * Revokes a token, that of the request included, and the tokens that were created with it.
    *
    * @throws WeirException RESOURCE_NOT_FOUND without such a token, or when it is somebody else's
    *     and the caller is no administrator
@@ -129,7 +139,11 @@ public final class TokenService {
     meta.call(
         stub ->
             stub.revokeToken(
-                RevokeTokenRequest.newBuilder().setTenant(caller.tenant()).setTokenId(id).build()));
+                RevokeTokenRequest.newBuilder()
+                    .setTenant(caller.tenant())
+                    .setTokenId(id)
+                    .setCallerTokenId(caller.tokenId())
+                    .build()));
     audit.record(caller, "revoke", "Token " + id + " of " + token.getPrincipal(), AuditLog.OK);
   }
 

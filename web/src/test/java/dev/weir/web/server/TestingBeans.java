@@ -2,6 +2,7 @@ package dev.weir.web.server;
 
 import dev.weir.contracts.config.LiveConfig;
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
@@ -75,9 +76,10 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  Exports exports(QueryGateway gateway, Coordination coordination) {
+  Exports exports(QueryGateway gateway, Coordination coordination, MetaServiceBlockingStub meta) {
     return new Exports(
         gateway,
+        new OutputGuard(meta),
         coordination::jobs,
         () -> {
           throw new IllegalStateException("nobody here writes files");

@@ -33,6 +33,11 @@ final class TestingVisitor implements Visitor {
   }
 
   @Override
+  public Caller recheck() {
+    return caller;
+  }
+
+  @Override
   public synchronized void send(String message) {
     try {
       messages.add(new ObjectMapper().readTree(message));

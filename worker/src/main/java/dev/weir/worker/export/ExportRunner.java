@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.BackgroundExport;
@@ -61,9 +62,9 @@ public final class ExportRunner implements JobHandler {
     try {
       BackgroundExport export = JSON.readValue(job.arguments(), BackgroundExport.class);
       ResumableQuery.Outcome outcome =
-          new ResumableQuery(gateway, QueryOfJob.request(export.query(), owners.load(job), job))
+          new ResumableQuery(gateway, QueryOfJob.request(export.query(), owners.load(run), job))
               .run(null, query -> await(query, run));
-      QueryStatus status = QueryOfJob.requireSuccess(outcome.status());
+      QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
       if (status.stats().truncated()) {
         throw new WeirException(
             ErrorCode.RESULT_TOO_LARGE,
@@ -72,13 +73,15 @@ public final class ExportRunner implements JobHandler {
       }
       run.progress(-1, "writes %,d rows".formatted(status.stats().rowsReturned()));
       long bytes = keep(job.id(), outcome.query(), export.format());
-      return JSON.writeValueAsString(
-          new ExportedFile(
-              export.name(),
-              export.format(),
-              bytes,
-              status.stats().rowsReturned(),
-              job.createdEpochMillis() + KeptResults.KEPT.toMillis()));
+      ObjectNode result =
+          JSON.valueToTree(
+              new ExportedFile(
+                  export.name(),
+                  export.format(),
+                  bytes,
+                  status.stats().rowsReturned(),
+                  job.createdEpochMillis() + KeptResults.KEPT.toMillis()));
+      return result.set(ExportedFile.ACCESS_FIELD, JSON.valueToTree(status.access())).toString();
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a stored export is not JSON", e);
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.weir.worker.notebook;
 
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.CellProgress;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
@@ -49,7 +50,13 @@ public final class CellRun implements JobRun, AutoCloseable {
   @Override
   public void progress(double percent, String message) {
     run.progress(percent, message);
-    tell(QueryState.RUNNING, percent, message);
+    // The message counts rows, which other readers of the notebook may not see.
+    tell(QueryState.RUNNING, percent, "");
+  }
+
+  @Override
+  public void errorAccess(OutputAccess access) {
+    run.errorAccess(access);
   }
 
   @Override
@@ -69,34 +76,18 @@ public final class CellRun implements JobRun, AutoCloseable {
       RunDocument document = new RunDocument();
       document.add(
           new RunDocument.Ran(cell.name(), cell.sql(), cell.reads(), cell.values()),
-          ofJob(status),
+          status.ofJob(job().id(), status.submittedEpochMillis()),
           query);
       results.put(
           new NotebookResult(
               key.tenant(),
               key.slug(),
               cell.name(),
-              job().principal(),
+              job().principalId(),
               System.currentTimeMillis(),
               document.finish()));
     }
     end = QueryState.SUCCEEDED;
-  }
-
-  /** By the id under which all rows are kept. */
-  private QueryStatus ofJob(QueryStatus status) {
-    return new QueryStatus(
-        job().id(),
-        status.sql(),
-        status.principal(),
-        status.origin(),
-        status.state(),
-        status.statementKind(),
-        status.columns(),
-        status.stats(),
-        status.error(),
-        status.submittedEpochMillis(),
-        status.warnings());
   }
 
   private void tell(QueryState state, double percent, String message) {

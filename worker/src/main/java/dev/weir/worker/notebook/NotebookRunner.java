@@ -10,6 +10,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -25,6 +26,7 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.NotebookRun;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.database.RunDocument;
+import dev.weir.database.StoredContent;
 import dev.weir.queue.Job;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
@@ -37,7 +39,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the query cells of a notebook from top to bottom as its owner, and keeps their results for
+ * Runs the query cells of a notebook from top to bottom as its author, and keeps their results for
  * the page. One that fails does not stop the others. Thread-safe.
  */
 public final class NotebookRunner implements JobHandler {
@@ -73,18 +75,19 @@ public final class NotebookRunner implements JobHandler {
     ContentKey key =
         new ContentKey(
             job.tenant(), ContentKind.NOTEBOOK, read(job.arguments()).path("slug").asText());
-    JsonNode resource = read(contents.find(key).orElseThrow(() -> gone(job)).resource());
+    StoredContent stored = contents.find(key).orElseThrow(() -> gone(job));
+    JsonNode resource = read(stored.resource());
     NotebookSpec spec = spec(resource);
-    Caller owner = owners.load(job);
+    Caller author = author(run, stored);
     String name =
         resource.at("/metadata/namespace").asText() + "/" + resource.at("/metadata/name").asText();
     if (job.progress().checkpoint() != null) {
-      requireRepeatable(spec, owner, name);
+      requireRepeatable(spec, author, name);
     }
     run.checkpoint(BEGUN);
     long started = clock.millis();
     List<Cell> cells = queries(spec);
-    Predicate<String> tables = CellStatement.tables(gateway::describe, owner, spec.namespace());
+    Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
     RunDocument document = new RunDocument();
     QueryStatus failed = null;
     // Unique per attempt: a manual retry runs every cell again, including those that committed.
@@ -95,7 +98,7 @@ public final class NotebookRunner implements JobHandler {
           100.0 * i / cells.size(), "cell " + (i + 1) + " of " + cells.size() + ": " + cell.name());
       CellStatement statement = CellStatement.of(spec, cell, tables);
       QueryRequest request =
-          statement.request(owner, spec, origin(name, cell)).withWriteId(execution + "/" + i);
+          statement.request(author, spec, origin(name, cell)).withWriteId(execution + "/" + i);
       ResumableQuery.Outcome outcome =
           new ResumableQuery(gateway, request).run(null, NotebookRunner::await);
       QueryStatus status = outcome.status();
@@ -108,23 +111,51 @@ public final class NotebookRunner implements JobHandler {
       failed = failed == null && !succeeded ? status : failed;
     }
     WeirException failure = failed == null ? null : failure(failed);
+    OutputAccess access =
+        failed == null || failed.access() == null ? OutputAccess.personal(author) : failed.access();
+    run.errorAccess(access);
     if (contents.findVersion(key).isPresent()) {
       runs.put(
           new NotebookRun(
               key.tenant(),
               key.slug(),
               job.id(),
-              owner.principal(),
+              author.id(),
               failure == null,
               started,
               clock.millis(),
               failure == null ? null : failure.getMessage(),
+              access,
               document.finish()));
     }
     if (failure != null) {
       throw failure;
     }
     return "{\"cells\":" + cells.size() + "}";
+  }
+
+  /** A refusal is stored as a failed run, so that the notebook's page shows why it has stopped. */
+  private Caller author(JobRun run, StoredContent notebook) {
+    try {
+      return owners.load(run, notebook.summary(), null);
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.PERMISSION_DENIED) {
+        long now = clock.millis();
+        runs.put(
+            new NotebookRun(
+                notebook.key().tenant(),
+                notebook.key().slug(),
+                run.job().id(),
+                run.job().principalId(),
+                false,
+                now,
+                now,
+                e.getMessage() + " " + e.hint(),
+                OutputAccess.PUBLIC,
+                new RunDocument().finish()));
+      }
+      throw e;
+    }
   }
 
   /** Cells that somebody has written a statement into. */
@@ -149,11 +180,11 @@ public final class NotebookRunner implements JobHandler {
   }
 
   /** An attempt before got as far as nobody knows: what it changed must not be changed twice. */
-  private void requireRepeatable(NotebookSpec spec, Caller owner, String name) {
-    Predicate<String> tables = CellStatement.tables(gateway::describe, owner, spec.namespace());
+  private void requireRepeatable(NotebookSpec spec, Caller author, String name) {
+    Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
     for (Cell cell : queries(spec)) {
       CellStatement statement = CellStatement.of(spec, cell, tables);
-      if (!Repeatable.is(gateway, statement.request(owner, spec, origin(name, cell)))) {
+      if (!Repeatable.is(gateway, statement.request(author, spec, origin(name, cell)))) {
         throw new WeirException(
             ErrorCode.COMMIT_STATE_UNKNOWN,
             "The run was cut off, and whether the cell \""

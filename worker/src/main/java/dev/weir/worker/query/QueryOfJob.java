@@ -49,7 +49,10 @@ public final class QueryOfJob {
    *
    * @throws WeirException its failure
    */
-  public static QueryStatus requireSuccess(QueryStatus status) {
+  public static QueryStatus requireSuccess(QueryStatus status, JobRun run) {
+    if (status.access() != null) {
+      run.errorAccess(status.access());
+    }
     ErrorBody.Detail error = status.error();
     if (status.state() != QueryState.SUCCEEDED) {
       throw error == null

@@ -81,7 +81,7 @@ public final class QueryRunner implements JobHandler {
   private String run(JobRun run, BackgroundQuery asked, BiConsumer<QueryStatus, QueryHandle> keeper)
       throws InterruptedException {
     Job job = run.job();
-    QueryRequest request = QueryOfJob.request(asked, owners.load(job), job);
+    QueryRequest request = QueryOfJob.request(asked, owners.load(run), job);
     Instant now = Instant.now();
     QueryCheckpoint previous = QueryCheckpoint.parse(job.progress().checkpoint());
     QueryHandle running = previous == null ? null : findRunning(previous, request, now);
@@ -102,7 +102,7 @@ public final class QueryRunner implements JobHandler {
                   return QueryOfJob.await(execution, run);
                 });
     QueryHandle query = outcome.query();
-    QueryStatus status = QueryOfJob.requireSuccess(outcome.status());
+    QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
     run.progress(100, "keeps the result");
     try {
       KeptResults kept = results.get();

@@ -1,11 +1,9 @@
 package dev.weir.worker.report;
 
-import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.MailRecipient;
 import dev.weir.crds.report.Recipient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,29 +12,22 @@ import org.jspecify.annotations.Nullable;
  * @param key tells it from the others of the report
  * @param recipient that it belongs to
  * @param address of a mail; null: none
- * @param reader whose rows it has
  */
-record Delivery(String key, Recipient recipient, @Nullable String address, Caller reader) {
+record Delivery(String key, Recipient recipient, @Nullable String address) {
 
-  /**
-   * Everybody who gets a report.
-   *
-   * @param readerOf whose rows an address gets
-   * @param owner whose rows services and buckets get
-   */
-  static List<Delivery> of(
-      List<Recipient> recipients, Function<String, Caller> readerOf, Caller owner) {
+  /** One delivery for each address, webhook and bucket of a report. */
+  static List<Delivery> of(List<Recipient> recipients) {
     List<Delivery> all = new ArrayList<>();
     for (int i = 0; i < recipients.size(); i++) {
       Recipient recipient = recipients.get(i);
       MailRecipient mail = recipient.mail();
       if (mail == null) {
-        all.add(new Delivery(String.valueOf(i), recipient, null, owner));
+        all.add(new Delivery(String.valueOf(i), recipient, null));
         continue;
       }
       for (int j = 0; j < mail.to().size(); j++) {
         String address = mail.to().get(j);
-        all.add(new Delivery(i + "." + j, recipient, address, readerOf.apply(address)));
+        all.add(new Delivery(i + "." + j, recipient, address));
       }
     }
     return all;

@@ -7,19 +7,27 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportSpec;
+import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ReportRun;
 import dev.weir.database.ReportRunRepository;
+import dev.weir.database.StoredContent;
 import dev.weir.queue.Job;
 import dev.weir.report.document.Document;
 import dev.weir.report.document.DocumentWriter;
@@ -35,12 +43,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,8 +106,8 @@ public final class ReportRunner implements JobHandler {
     JsonNode arguments = read(job.arguments());
     ContentKey key =
         new ContentKey(job.tenant(), ContentKind.REPORT, arguments.path("slug").asText());
-    Report report =
-        contents.find(key).map(stored -> report(stored.resource())).orElseThrow(() -> gone(job));
+    StoredContent stored = contents.find(key).orElseThrow(() -> gone(job));
+    Report report = report(stored.resource());
     Attempt attempt =
         new Attempt(
             run,
@@ -112,10 +117,12 @@ public final class ReportRunner implements JobHandler {
             clock.millis());
     run.checkpoint(attempt.delivered.checkpoint());
     try {
-      Caller owner = owners.load(job);
+      Caller author = owners.load(run, stored.summary(), findShown(job.tenant(), report));
+      attempt.access = OutputAccess.personal(author);
+      attempt.audience = new Audience(owners, author);
       AlertCondition condition = report.getSpec().condition();
       if (condition != null) {
-        attempt.alert = alert(attempt, condition, owner);
+        attempt.alert = alert(attempt, condition, author);
         boolean wanted =
             attempt.alert.holds() && !(condition.onlyOnChange() && wasAlerting(key, job));
         if (!wanted && !arguments.path("asked").asBoolean()) {
@@ -123,7 +130,7 @@ public final class ReportRunner implements JobHandler {
           return null;
         }
       }
-      int failedCharts = sendAll(attempt, owner);
+      int failedCharts = sendAll(attempt, attempt.audience, author);
       keep(
           attempt,
           ReportRun.State.SENT,
@@ -147,6 +154,12 @@ public final class ReportRunner implements JobHandler {
     private final Delivered delivered;
     private final long started;
     private @Nullable Alert alert;
+    private @Nullable OutputAccess alertAccess;
+
+    /** Until the author is known, no message of the attempt contains data. */
+    private OutputAccess access = OutputAccess.PUBLIC;
+
+    private @Nullable Audience audience;
 
     private Attempt(JobRun run, ContentKey key, Report report, Delivered delivered, long started) {
       this.run = run;
@@ -156,21 +169,31 @@ public final class ReportRunner implements JobHandler {
       this.started = started;
     }
 
-    private Sender.Letter letter() {
+    private String alertText(@Nullable String address) {
+      if (alert == null) {
+        return "";
+      }
+      if (audience != null && audience.maySee(address, alertAccess)) {
+        return alert.text();
+      }
+      return alert.holds() ? "The condition of this report holds." : "";
+    }
+
+    private Sender.Letter letter(String alertText) {
       return new Sender.Letter(
           run.job().id(),
           ReportReader.name(report),
           run.job().principal(),
-          alert == null ? "" : alert.text(),
+          alertText,
           delivered.asOf());
     }
   }
 
-  private Alert alert(Attempt attempt, AlertCondition condition, Caller owner) {
+  private Alert alert(Attempt attempt, AlertCondition condition, Caller author) {
     ReportSpec spec = attempt.report.getSpec();
     QueryRequest query =
         new QueryRequest(
-            owner,
+            author,
             condition.sql(),
             List.of(),
             List.of(),
@@ -181,7 +204,25 @@ public final class ReportRunner implements JobHandler {
             0,
             Alert.ROWS_MAX,
             true);
-    return Alert.of(condition, gateway.run(query.withTimeZone(ReportReader.zone(spec))));
+    QueryHandle result = gateway.run(query.withTimeZone(ReportReader.zone(spec)));
+    attempt.alertAccess = result.status().access();
+    return Alert.of(condition, result);
+  }
+
+  /** The dashboard or notebook that the report sends; null if it has none or that is gone. */
+  private @Nullable ContentSummary findShown(String tenant, Report report) {
+    ReportContent content = report.getSpec().content();
+    ObjectRef shown =
+        content.dashboardRef() == null ? content.notebookRef() : content.dashboardRef();
+    if (shown == null) {
+      return null;
+    }
+    ContentKind kind =
+        content.dashboardRef() == null ? ContentKind.NOTEBOOK : ContentKind.DASHBOARD;
+    return contents
+        .find(new ContentKey(tenant, kind, ReportReader.slug(report, shown.name())))
+        .map(StoredContent::summary)
+        .orElse(null);
   }
 
   /** At the last run that came to its end; after a failure nobody has been told. */
@@ -194,20 +235,9 @@ public final class ReportRunner implements JobHandler {
   }
 
   /** The number of charts that have failed, of who sees most of them. */
-  private int sendAll(Attempt attempt, Caller owner) throws InterruptedException {
-    // Whom a role names must not be taken for a stranger, who gets the owner's rows.
-    Map<String, Caller> users =
-        owners.listNamed(owner.tenant()).stream()
-            .collect(
-                Collectors.toMap(
-                    user -> user.principal().toLowerCase(Locale.ROOT),
-                    Function.identity(),
-                    (one, other) -> one));
-    List<Delivery> all =
-        Delivery.of(
-            attempt.report.getSpec().recipients(),
-            address -> users.getOrDefault(address.toLowerCase(Locale.ROOT), owner),
-            owner);
+  private int sendAll(Attempt attempt, Audience audience, Caller author)
+      throws InterruptedException {
+    List<Delivery> all = Delivery.of(attempt.report.getSpec().recipients());
     Map<Caller, ReportRows> rows = new HashMap<>();
     Map<ReportRows, Document> files = new HashMap<>();
     WeirException passing = null;
@@ -221,10 +251,12 @@ public final class ReportRunner implements JobHandler {
           100.0 * attempt.delivered.size() / all.size(),
           "sent to " + attempt.delivered.size() + " of " + all.size());
       try {
-        ReportRows seen = rows.get(delivery.reader());
+        requireSecretAccess(delivery, author);
+        Caller reader = audience.reader(delivery.address());
+        ReportRows seen = rows.get(reader);
         if (seen == null) {
-          seen = parts.reader().read(attempt.report, delivery.reader(), attempt.delivered.asOf());
-          rows.put(delivery.reader(), seen);
+          seen = parts.reader().read(attempt.report, reader, attempt.delivered.asOf());
+          rows.put(reader, seen);
         }
         Document file =
             files.computeIfAbsent(
@@ -246,12 +278,20 @@ public final class ReportRunner implements JobHandler {
     return rows.values().stream().mapToInt(seen -> (int) seen.failures()).max().orElse(0);
   }
 
+  /** Checked before the secret is read, so that no error reveals which secrets exist. */
+  private static void requireSecretAccess(Delivery delivery, Caller author) {
+    WebhookRecipient webhook = delivery.recipient().webhook();
+    if (webhook != null) {
+      webhook.requireUsableBy(author);
+    }
+  }
+
   /** Returns the failure if it is temporary; throws any other. */
   private Optional<WeirException> deliver(
       Attempt attempt, Delivery delivery, ReportRows rows, Document file)
       throws InterruptedException {
     try {
-      sender.send(delivery, attempt.letter(), rows, file);
+      sender.send(delivery, attempt.letter(attempt.alertText(delivery.address())), rows, file);
     } catch (WeirException e) {
       if (e.code() == ErrorCode.UNAVAILABLE) {
         return Optional.of(e);
@@ -287,7 +327,10 @@ public final class ReportRunner implements JobHandler {
               clock.millis(),
               alert == null ? null : alert.holds(),
               attempt.delivered.size(),
-              message));
+              message,
+              attempt.alertAccess == null
+                  ? attempt.access
+                  : attempt.access.and(attempt.alertAccess)));
     }
   }
 
@@ -305,7 +348,12 @@ public final class ReportRunner implements JobHandler {
       return;
     }
     try {
-      sender.tellFailure(address, attempt.letter(), attempt.report.getSpec().title(), message);
+      boolean shown = attempt.audience == null || attempt.audience.maySee(address, attempt.access);
+      sender.tellFailure(
+          address,
+          attempt.letter(""),
+          attempt.report.getSpec().title(),
+          shown ? message : OutputGuard.HIDDEN_ERROR);
     } catch (WeirException e) {
       LOG.atWarn()
           .addKeyValue("job", job.id())

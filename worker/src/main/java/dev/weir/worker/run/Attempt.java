@@ -1,6 +1,7 @@
 package dev.weir.worker.run;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Claim;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobProgress;
@@ -17,6 +18,7 @@ final class Attempt implements JobRun {
   private final Thread thread = Thread.currentThread();
   private volatile JobProgress progress;
   private Claim.Standing standing = Claim.Standing.HELD;
+  private OutputAccess errorAccess = OutputAccess.PUBLIC;
   private boolean stopped;
   private boolean ended;
   private volatile boolean renewalFailing;
@@ -45,6 +47,15 @@ final class Attempt implements JobRun {
       renew();
       throw new InterruptedException("the job is stopped");
     }
+  }
+
+  @Override
+  public synchronized void errorAccess(OutputAccess access) {
+    errorAccess = access;
+  }
+
+  synchronized OutputAccess errorAccess() {
+    return errorAccess;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.weir.worker.run;
 
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Job;
 
 /** One attempt at a job, as what does it sees it. */
@@ -15,6 +16,9 @@ public interface JobRun {
    * @param message for people
    */
   void progress(double percent, String message);
+
+  /** Records the permissions behind the error with which this attempt may end. */
+  void errorAccess(OutputAccess access);
 
   /** Somebody wants the job cancelled. Otherwise another worker goes on with it. */
   boolean isCancelled();

@@ -2,91 +2,106 @@ package dev.weir.worker.run;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.meta.MetaErrors;
-import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
-import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.database.ContentSummary;
 import dev.weir.queue.Job;
-import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds out as whom a job runs: its owner, with the rights of that moment. Thread-safe. */
+/**
+ * Determines the user as whom a job runs, with the permissions of that moment. A query or export
+ * runs as its submitter; a notebook or report as the users who last changed it. Thread-safe.
+ */
 public final class Owners {
-  private final MetaServiceBlockingStub meta;
+  private final UserDirectory users;
+  private final OutputGuard guard;
 
   public Owners(MetaServiceBlockingStub meta) {
-    this.meta = meta;
+    this.users = new UserDirectory(meta);
+    this.guard = new OutputGuard(meta);
   }
 
   /**
-   * The owner of a job as the caller of its queries.
+   * The user who submitted the job.
    *
-   * @throws WeirException PERMISSION_DENIED when there is no such user any more, UNAVAILABLE
+   * @throws WeirException PERMISSION_DENIED if the user was dropped, UNAVAILABLE
    */
-  public Caller load(Job job) {
-    return list(job.tenant()).stream()
-        .filter(user -> user.principal().equals(job.principal()))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new WeirException(
-                    ErrorCode.PERMISSION_DENIED,
-                    job.subject() + " belongs to " + job.principal() + ", who is no user any more.",
-                    "Delete it and apply it again as somebody else."));
+  public Caller load(JobRun run) {
+    Job job = run.job();
+    Caller user =
+        users
+            .find(job.tenant(), job.principalId())
+            .orElseThrow(
+                () ->
+                    new WeirException(
+                        ErrorCode.PERMISSION_DENIED,
+                        "The job belongs to " + job.principal() + ", who is no longer a user.",
+                        "Submit it again as another user."));
+    run.errorAccess(OutputAccess.personal(user));
+    return user;
   }
 
   /**
-   * All users with their rights.
+   * The author of a notebook or report. Several authors have the permissions common to all.
    *
-   * @throws WeirException UNAVAILABLE
+   * @param shown the dashboard or notebook that a report sends. If it was changed later than the
+   *     report, its authors are authors of the report too
+   * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit it
    */
-  public List<Caller> list(String tenant) {
-    try {
-      return meta
-          .listPrincipals(ListPrincipalsRequest.newBuilder().setTenant(tenant).build())
-          .getPrincipalsList()
-          .stream()
-          .map(Owners::caller)
-          .toList();
-    } catch (StatusRuntimeException e) {
-      throw MetaErrors.fromStatus(e);
+  public Caller load(JobRun run, ContentSummary content, @Nullable ContentSummary shown) {
+    List<Caller> authors = new ArrayList<>();
+    for (String id : content.authorship().userIds()) {
+      Caller author = author(content, id, content);
+      if (!content.mayEdit(author)) {
+        throw refusal(content, id, "may no longer edit it", content);
+      }
+      authors.add(author);
     }
-  }
-
-  /**
-   * The same with members of roles who are no users yet: they may see nothing.
-   *
-   * @throws WeirException UNAVAILABLE
-   */
-  public List<Caller> listNamed(String tenant) {
-    List<Caller> users = list(tenant);
-    Set<String> known = users.stream().map(Caller::principal).collect(Collectors.toSet());
-    try {
-      Stream<Caller> others =
-          meta
-              .listRoles(ListRolesRequest.newBuilder().setTenant(tenant).build())
-              .getRolesList()
-              .stream()
-              .flatMap(role -> role.getMembersList().stream())
-              .filter(member -> !known.contains(member))
-              .map(member -> new Caller(tenant, member, member, List.of(), false));
-      return Stream.concat(users.stream(), others).toList();
-    } catch (StatusRuntimeException e) {
-      throw MetaErrors.fromStatus(e);
+    if (shown != null && shown.authorship().epochMillis() > content.authorship().epochMillis()) {
+      shown.authorship().userIds().forEach(id -> authors.add(author(shown, id, content)));
     }
+    Caller caller = authors.stream().reduce(Caller::limitedBy).orElseThrow();
+    run.errorAccess(OutputAccess.personal(caller));
+    return caller;
   }
 
-  private static Caller caller(Principal principal) {
-    return new Caller(
-        principal.getTenant(),
-        principal.getName(),
-        principal.getDisplayName(),
-        List.copyOf(principal.getRolesList()),
-        principal.getAdmin());
+  /** The directory in which it finds users. */
+  public UserDirectory users() {
+    return users;
+  }
+
+  /** Decides which texts a recipient may be sent. */
+  public OutputGuard guard() {
+    return guard;
+  }
+
+  private Caller author(ContentSummary changed, String id, ContentSummary running) {
+    return users
+        .find(changed.key().tenant(), id)
+        .orElseThrow(() -> refusal(changed, id, "is no longer a user", running));
+  }
+
+  private static WeirException refusal(
+      ContentSummary changed, String authorId, String reason, ContentSummary running) {
+    return new WeirException(
+        ErrorCode.PERMISSION_DENIED,
+        "The "
+            + changed.key().kind().label()
+            + " '"
+            + changed.key().slug()
+            + "' was last changed by "
+            + Ids.name(authorId)
+            + ", who "
+            + reason
+            + ".",
+        "Review it, then change the SQL or the schedule of the "
+            + running.key().kind().label()
+            + ": it then runs with your permissions.");
   }
 }

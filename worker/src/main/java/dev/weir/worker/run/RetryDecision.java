@@ -2,6 +2,7 @@ package dev.weir.worker.run;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.JobEnd;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,10 @@ public final class RetryDecision extends RuntimeException {
     return delay != null;
   }
 
-  JobEnd toEnd() {
+  JobEnd toEnd(OutputAccess access) {
     ErrorBody.Detail error = ErrorBody.of(failure, null).error();
     return delay == null
-        ? new JobEnd.Failed(error, false)
-        : new JobEnd.Deferred(error, delay.toMillis());
+        ? new JobEnd.Failed(error, false, access)
+        : new JobEnd.Deferred(error, delay.toMillis(), access);
   }
 }

@@ -192,12 +192,13 @@ public final class Worker implements AutoCloseable {
     } catch (InterruptedException e) {
       return interrupted(attempt);
     } catch (RetryDecision decision) {
-      return attempt.isCancelled() ? new JobEnd.Cancelled() : decision.toEnd();
+      return attempt.isCancelled() ? new JobEnd.Cancelled() : decision.toEnd(attempt.errorAccess());
     } catch (WeirException e) {
       boolean asked = attempt.isStopped() || attempt.standing() != Claim.Standing.HELD;
       return asked && e.code() != ErrorCode.COMMIT_STATE_UNKNOWN
           ? interrupted(attempt)
-          : new JobEnd.Failed(ErrorBody.of(e, null).error(), PASSING.contains(e.code()));
+          : new JobEnd.Failed(
+              ErrorBody.of(e, null).error(), PASSING.contains(e.code()), attempt.errorAccess());
     } catch (RuntimeException | Error e) {
       LOG.atError().addKeyValue("job", attempt.job().id()).setCause(e).log("a job's defect");
       WeirException failure =

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param key names it
  * @param version that this was read from
- * @param owner as whom it runs
+ * @param authorId the user who last changed it
  * @param label for people, {@code Notebook default/by-hour}
  * @param definition the schedule as text: another one is another schedule
  * @param timetable null: not by the clock
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 record Plan(
     ContentKey key,
     long version,
-    String owner,
+    String authorId,
     String label,
     String definition,
     @Nullable Timetable timetable,
@@ -60,12 +60,18 @@ record Plan(
       resource.at("/spec/after").forEach(table -> after.add(table.asText()));
       if (resource.at("/spec/suspend").asBoolean()) {
         return new Plan(
-            stored.key(), stored.version(), stored.summary().owner(), label, "", null, List.of());
+            stored.key(),
+            stored.version(),
+            stored.summary().authorship().userIds().getFirst(),
+            label,
+            "",
+            null,
+            List.of());
       }
       return new Plan(
           stored.key(),
           stored.version(),
-          stored.summary().owner(),
+          stored.summary().authorship().userIds().getFirst(),
           label,
           schedule.isMissingNode() && after.isEmpty() ? "" : schedule + " after " + after,
           schedule.isObject() ? timetable(JSON.treeToValue(schedule, Schedule.class), label) : null,

@@ -5,6 +5,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.query.Ids;
 import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +27,9 @@ final class SnapshotWatch {
    */
   String look(Plan plan) {
     ResolveRequest.Builder request =
-        ResolveRequest.newBuilder().setTenant(plan.key().tenant()).setPrincipal(plan.owner());
+        ResolveRequest.newBuilder()
+            .setTenant(plan.key().tenant())
+            .setPrincipal(Ids.name(plan.authorId()));
     plan.after().forEach(table -> request.addNames(name(table)));
     try {
       return meta.resolve(request.build()).getRelationsList().stream()

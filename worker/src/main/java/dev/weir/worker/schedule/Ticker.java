@@ -112,7 +112,7 @@ final class Ticker {
     NewJob job =
         NewJob.of(
                 key.tenant(),
-                plan.owner(),
+                plan.authorId(),
                 key.kind().label(),
                 plan.label(),
                 JsonNodeFactory.instance.objectNode().put("slug", key.slug()).toString())

@@ -69,7 +69,7 @@ public final class UpkeepRunner implements JobHandler {
   private void optimize(String sql, Job job) throws InterruptedException {
     QueryHandle query =
         gateway.submit(
-            QueryRequest.of(owners.load(job), sql, new Origin(Origin.Kind.JOB, job.id(), null)));
+            QueryRequest.of(owners.load(run), sql, new Origin(Origin.Kind.JOB, job.id(), null)));
     QueryStatus status;
     try {
       status = query.await();

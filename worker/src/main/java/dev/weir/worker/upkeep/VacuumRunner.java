@@ -40,7 +40,7 @@ public final class VacuumRunner implements JobHandler {
     Job job = run.job();
     QueryRequest request =
         QueryRequest.of(
-            owners.load(job), "VACUUM WAREHOUSE", new Origin(Origin.Kind.JOB, job.id(), null));
+            owners.load(run), "VACUUM WAREHOUSE", new Origin(Origin.Kind.JOB, job.id(), null));
     ResumableQuery.Outcome outcome =
         new ResumableQuery(gateway, request).run(null, query -> QueryOfJob.await(query, run));
     QueryStatus status = QueryOfJob.requireSuccess(outcome.status());

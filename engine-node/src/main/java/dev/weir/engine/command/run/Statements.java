@@ -12,6 +12,7 @@ import dev.weir.engine.command.DataCommand;
 import dev.weir.engine.command.SetCommand;
 import dev.weir.engine.command.ShowCommand;
 import dev.weir.engine.command.TableCommand;
+import dev.weir.engine.outside.ConnectionSettings;
 import dev.weir.engine.outside.Connections;
 import dev.weir.engine.outside.OutsideDatabases;
 import dev.weir.engine.query.QueryContext;
@@ -88,6 +89,11 @@ public final class Statements implements CommandRunner {
 
   @Override
   public List<String> parameterTypes(Command command, QueryContext context) {
+    if (command instanceof ConnectionCommand.CreateConnection create) {
+      // A background statement is described before it is queued; no password may reach the queue.
+      TableAccess.requireAdmin(context.caller(), create.kind());
+      var unused = ConnectionSettings.parse(create.name(), create.settings());
+    }
     return parameters.types(command, context);
   }
 

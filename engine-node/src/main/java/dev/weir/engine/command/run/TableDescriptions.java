@@ -116,6 +116,7 @@ final class TableDescriptions {
             "BIGINT",
             "current",
             "BOOLEAN");
+    boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
     for (Snapshot snapshot : table.snapshots()) {
       Map<String, String> summary = snapshot.summary();
       answer.add(
@@ -123,9 +124,9 @@ final class TableDescriptions {
           snapshot.parentId(),
           Instant.ofEpochMilli(snapshot.timestampMillis()).toString(),
           snapshot.operation(),
-          number(summary, SnapshotSummary.ADDED_RECORDS_PROP),
-          number(summary, SnapshotSummary.DELETED_RECORDS_PROP),
-          number(summary, SnapshotSummary.TOTAL_RECORDS_PROP),
+          filtered ? null : number(summary, SnapshotSummary.ADDED_RECORDS_PROP),
+          filtered ? null : number(summary, SnapshotSummary.DELETED_RECORDS_PROP),
+          filtered ? null : number(summary, SnapshotSummary.TOTAL_RECORDS_PROP),
           number(summary, SnapshotSummary.ADDED_FILES_PROP),
           number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP),
           snapshot.snapshotId() == table.currentSnapshot().snapshotId());
@@ -140,6 +141,7 @@ final class TableDescriptions {
   CommandResult files(TableIdentifier name, QueryContext context) {
     Relation relation = access.require(name, RelationKind.TABLE, Privilege.SELECT, context);
     Table table = table(relation, context);
+    boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
     boolean seesAll = context.caller().admin() || isWhole(relation.getPolicy());
     Answers.Table answer =
         Answers.table(
@@ -165,9 +167,11 @@ final class TableDescriptions {
         DataFile file = task.file();
         answer.add(
             file.location().substring(file.location().lastIndexOf('/') + 1),
-            file.recordCount(),
+            filtered ? null : file.recordCount(),
             file.fileSizeInBytes(),
-            file.splitOffsets() == null ? null : (Object) (long) file.splitOffsets().size(),
+            filtered || file.splitOffsets() == null
+                ? null
+                : (Object) (long) file.splitOffsets().size(),
             seesAll ? key(table.schema(), file.lowerBounds()) : null,
             seesAll ? key(table.schema(), file.upperBounds()) : null,
             seesAll && task.spec().isPartitioned()

@@ -1,0 +1,167 @@
+package dev.weir.contracts.meta;
+
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.contracts.query.QueryStatus;
+import io.grpc.StatusRuntimeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who may see stored output: only a user who could produce it now. Every endpoint that
+ * returns stored rows, error texts or images calls this class. Thread-safe.
+ */
+public final class OutputGuard {
+  /** Replaces the text of an error that the viewer may not see. */
+  public static final String HIDDEN_ERROR =
+      "The message is hidden, because it may contain data that you may not read.";
+
+  private static final String HINT =
+      "Run it again with your own permissions, or ask an administrator.";
+
+  /** The limit of one Resolve call. */
+  private static final int NAMES_MAX = 1_000;
+
+  private final MetaServiceBlockingStub meta;
+
+  public OutputGuard(MetaServiceBlockingStub meta) {
+    this.meta = meta;
+  }
+
+  /** The checks for one request of a viewer. */
+  public Check forViewer(Caller viewer) {
+    return new Check(viewer);
+  }
+
+  /** The checks for one request, which resolves each relation at most once. Not thread-safe. */
+  public final class Check {
+    private final Caller viewer;
+    private final Map<TableName, Relation> resolved = new HashMap<>();
+
+    private Check(Caller viewer) {
+      this.viewer = viewer;
+    }
+
+    /**
+     * Whether the viewer could produce the output now.
+     *
+     * @param access null if none was stored: the output is then for administrators
+     * @throws WeirException UNAVAILABLE
+     */
+    public boolean allows(@Nullable OutputAccess access) {
+      if (viewer.admin()) {
+        return true;
+      }
+      if (access == null || (access.producer() != null && !isUndiminished(access.producer()))) {
+        return false;
+      }
+      resolve(access.sources().stream().map(OutputGuard::name).toList());
+      return access.sources().stream().allMatch(this::mayRead);
+    }
+
+    /**
+     * As {@link #allows}, for the result of a query. An earlier release stored only the names of
+     * the tables; such a result is for its producer, while all of them are readable.
+     *
+     * @param producerId the user who ran the query
+     */
+    public boolean allows(QueryStatus status, String producerId) {
+      if (status.access() != null || viewer.admin()) {
+        return allows(status.access());
+      }
+      if (!viewer.id().equals(producerId)) {
+        return false;
+      }
+      List<TableName> names =
+          status.stats().tables().stream().map(table -> name(table.name())).toList();
+      resolve(names);
+      return names.stream().allMatch(name -> isSelectable(resolved.get(name)));
+    }
+
+    /** The error, without its text if the viewer may not see it. */
+    public ErrorBody.Detail redact(ErrorBody.Detail error, @Nullable OutputAccess access) {
+      return allows(access) ? error : hidden(error);
+    }
+
+    /** The same user, who has lost no permission since. */
+    private boolean isUndiminished(OutputAccess.Producer producer) {
+      return !producer.admin()
+          && viewer.id().equals(producer.id())
+          && viewer.roleRevisions().entrySet().containsAll(producer.roleRevisions().entrySet());
+    }
+
+    private boolean mayRead(OutputAccess.Source source) {
+      Relation relation = resolved.get(name(source));
+      if (relation == null || !isSelectable(relation)) {
+        return false;
+      }
+      OutputAccess.Source now = OutputAccess.Source.of(relation);
+      return now.uuid().equals(source.uuid())
+          && (now.restriction().isEmpty() || now.restriction().equals(source.restriction()));
+    }
+
+    private void resolve(List<TableName> names) {
+      List<TableName> missing =
+          names.stream().filter(name -> !resolved.containsKey(name)).distinct().toList();
+      for (int from = 0; from < missing.size(); from += NAMES_MAX) {
+        ResolveRequest request =
+            ResolveRequest.newBuilder()
+                .setTenant(viewer.tenant())
+                .setPrincipal(viewer.principal())
+                .addAllLimitedBy(viewer.limitedBy())
+                .addAllNames(missing.subList(from, Math.min(missing.size(), from + NAMES_MAX)))
+                .build();
+        try {
+          meta.resolve(request)
+              .getRelationsList()
+              .forEach(relation -> resolved.put(relation.getName(), relation));
+        } catch (StatusRuntimeException e) {
+          throw MetaErrors.fromStatus(e);
+        }
+      }
+    }
+  }
+
+  /** The error with its code and without its text. */
+  public static ErrorBody.Detail hidden(ErrorBody.Detail error) {
+    return new ErrorBody.Detail(
+        error.code(), HIDDEN_ERROR, HINT, null, null, null, error.queryId());
+  }
+
+  /** The failure of a request for rows or a file that the viewer may not see. */
+  public static WeirException denied() {
+    return new WeirException(
+        ErrorCode.PERMISSION_DENIED,
+        "You may not read the data of this result now: your permissions have changed, or a table was dropped or renamed.",
+        HINT);
+  }
+
+  private static boolean isSelectable(@Nullable Relation relation) {
+    return relation != null && relation.getPolicy().getPrivilegesList().contains(Privilege.SELECT);
+  }
+
+  private static TableName name(OutputAccess.Source source) {
+    return TableName.newBuilder()
+        .addAllNamespace(source.namespace())
+        .setName(source.name())
+        .build();
+  }
+
+  private static TableName name(String qualified) {
+    List<String> levels = List.of(qualified.split("\\.", -1));
+    return TableName.newBuilder()
+        .addAllNamespace(levels.subList(0, levels.size() - 1))
+        .setName(levels.getLast())
+        .build();
+  }
+}

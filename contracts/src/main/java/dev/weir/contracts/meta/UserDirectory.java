@@ -1,0 +1,84 @@
+package dev.weir.contracts.meta;
+
+import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
+import dev.weir.contracts.meta.v1.ListPrincipalsResponse;
+import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.ListRolesResponse;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
+import io.grpc.StatusRuntimeException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Loads users and roles from meta with their current permissions. Thread-safe. */
+public final class UserDirectory {
+  private final MetaServiceBlockingStub meta;
+
+  public UserDirectory(MetaServiceBlockingStub meta) {
+    this.meta = meta;
+  }
+
+  /** All users, by name. */
+  public List<Caller> list(String tenant) {
+    return principals(tenant, "").getPrincipalsList().stream().map(Caller::of).toList();
+  }
+
+  /** The user with this id; empty if it was dropped, even if the name is in use again. */
+  public Optional<Caller> find(String tenant, String userId) {
+    return principals(tenant, Ids.name(userId)).getPrincipalsList().stream()
+        .map(Caller::of)
+        .filter(user -> user.id().equals(userId))
+        .findFirst();
+  }
+
+  /** The guest of the role with this id; empty if the role was dropped. */
+  public Optional<Caller> findGuest(String tenant, String roleId) {
+    return find(tenant, Caller.ROLE_PREFIX + roleId);
+  }
+
+  /** The names of former users, and of present or former role members. */
+  public Set<String> listKnownNames(String tenant) {
+    Set<String> names = new HashSet<>(principals(tenant, "").getFormerNamesList());
+    roles(tenant).getRolesList().forEach(role -> names.addAll(role.getMembersList()));
+    return names;
+  }
+
+  /**
+   * Maps role names to ids. A role that does not exist maps to the id that it will get, so a
+   * resource can be applied before the roles that it names.
+   */
+  public UnaryOperator<String> loadRoleIds(String tenant) {
+    ListRolesResponse response = roles(tenant);
+    Map<String, String> ids = new HashMap<>(response.getNextIdsMap());
+    // An older version of meta returns no ids.
+    response
+        .getRolesList()
+        .forEach(
+            role ->
+                ids.put(role.getName(), role.getId().isEmpty() ? role.getName() : role.getId()));
+    return name -> ids.getOrDefault(name, Ids.of(name, 1));
+  }
+
+  private ListPrincipalsResponse principals(String tenant, String name) {
+    try {
+      return meta.listPrincipals(
+          ListPrincipalsRequest.newBuilder().setTenant(tenant).setName(name).build());
+    } catch (StatusRuntimeException e) {
+      throw MetaErrors.fromStatus(e);
+    }
+  }
+
+  private ListRolesResponse roles(String tenant) {
+    try {
+      return meta.listRoles(ListRolesRequest.newBuilder().setTenant(tenant).build());
+    } catch (StatusRuntimeException e) {
+      throw MetaErrors.fromStatus(e);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package dev.weir.meta.access;
+
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Privilege;
+import java.util.List;
+
+/**
+ * The permissions that several principals have in common. Immutable.
+ *
+ * @param subjects the principal of a request, then the users that limit it
+ */
+public record EffectiveAccess(List<Subject> subjects) {
+  /** The intersection of their policies on a relation. */
+  public Policy policy(List<String> object) {
+    Policy policy = subjects.getFirst().policy(object);
+    for (Subject limit : subjects.subList(1, subjects.size())) {
+      policy = PolicySum.intersect(policy, limit.policy(object));
+    }
+    return policy;
+  }
+
+  /** Whether all have the privilege. */
+  public boolean may(Privilege privilege, List<String> object) {
+    return subjects.stream().allMatch(subject -> subject.may(privilege, object));
+  }
+
+  /** Whether all may know of the namespace. */
+  public boolean sees(List<String> namespace) {
+    return subjects.stream().allMatch(subject -> subject.sees(namespace));
+  }
+}

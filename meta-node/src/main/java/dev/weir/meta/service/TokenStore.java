@@ -1,0 +1,282 @@
+package dev.weir.meta.service;
+
+import com.google.protobuf.ByteString;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.CreateTokenRequest;
+import dev.weir.contracts.meta.v1.CreateTokenResponse;
+import dev.weir.contracts.meta.v1.TokenInfo;
+import dev.weir.meta.access.Tokens;
+import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.Versioned;
+import dev.weir.meta.state.v1.TokenPointer;
+import dev.weir.meta.state.v1.TokenRecord;
+import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** API tokens; each change is one log entry. Thread-safe. */
+public final class TokenStore {
+  /** Tokens of one tenant. */
+  public static final int TOKENS_MAX = 100_000;
+
+  /** Tokens of one principal, so that none can use up what the tenant has. */
+  public static final int TOKENS_EACH_MAX = 1_000;
+
+  private static final int LABEL_LENGTH_MAX = 255;
+
+  /** Expired tokens that go with one write, so that no log entry grows large. */
+  private static final int SWEPT_MAX = 1_000;
+
+  private static final byte[] FROM_FIRST = {};
+
+  private final MetaLog log;
+  private final Clock clock;
+
+  public TokenStore(MetaLog log, Clock clock) {
+    this.log = log;
+    this.clock = clock;
+  }
+
+  /**
+   * Makes a token and hands it out, for the only time. Tokens that have expired make room for it.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND without such a principal; BAD_REQUEST for a label or
+   *     lifetime beyond the limits, and when there are as many tokens as there may be
+   */
+  public CreateTokenResponse createToken(CreateTokenRequest request) {
+    String tenant = request.getTenant();
+    String principal = request.getPrincipal();
+    String label = request.getLabel();
+    if (label.length() > LABEL_LENGTH_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "a token's label has at most " + LABEL_LENGTH_MAX + " characters",
+          "Shorten it.");
+    }
+    long now = clock.millis();
+    String token = Tokens.create();
+    String id = Tokens.createId();
+
+    ConditionalWrite write =
+        ConditionalWrite.of(tenant)
+            .changesAccess()
+            .requirePresent(
+                Keys.principal(tenant, principal),
+                () -> PrincipalStore.noPrincipal(tenant, principal));
+    TokenRecord record =
+        withParent(
+            record(principal, label, token, now, expiry(now, request.getLifetimeSeconds())),
+            request,
+            write);
+    makeRoom(tenant, principal, now, write);
+    putToken(write, tenant, id, record).commit(log);
+    return CreateTokenResponse.newBuilder()
+        .setTokenId(id)
+        .setToken(token)
+        .setCreatedEpochMillis(record.getCreatedMillis())
+        .setExpiresEpochMillis(record.getExpiresMillis())
+        .build();
+  }
+
+  /**
+   * Limits a new token to the life of the token that requests it. The administrator's permanent
+   * token can be replaced without locking out the users to whom it has issued tokens.
+   */
+  private TokenRecord withParent(
+      TokenRecord token, CreateTokenRequest request, ConditionalWrite write) {
+    if (request.getParentTokenId().isEmpty()) {
+      return token;
+    }
+    byte[] key = Keys.token(request.getTenant(), request.getParentTokenId());
+    Versioned<byte[]> found = log.read(view -> view.find(key));
+    if (found == null) {
+      throw parentRevoked();
+    }
+    write.requirePresent(key, TokenStore::parentRevoked);
+    TokenRecord parent = Records.parse(found.value(), TokenRecord.parser());
+    long limit = parent.getExpiresMillis();
+    if (limit == 0 && !parent.getPrincipal().equals(token.getPrincipal())) {
+      return token;
+    }
+    long expires = token.getExpiresMillis();
+    return token.toBuilder()
+        .setParentId(request.getParentTokenId())
+        .setExpiresMillis(limit != 0 && (expires == 0 || expires > limit) ? limit : expires)
+        .build();
+  }
+
+  private static WeirException parentRevoked() {
+    return new WeirException(
+        ErrorCode.UNAUTHENTICATED, "the token of the request was revoked", "Use a valid token.");
+  }
+
+  /** Of several at once each may find the last room: the limits hold but for those. */
+  private void makeRoom(String tenant, String principal, long now, ConditionalWrite write) {
+    int all = 0;
+    int own = 0;
+    int swept = 0;
+    for (StateView.Entry entry :
+        log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX))) {
+      TokenRecord token = Records.parse(entry, TokenRecord.parser());
+      boolean expired = token.getExpiresMillis() != 0 && token.getExpiresMillis() <= now;
+      if (expired && swept < SWEPT_MAX) {
+        swept++;
+        write.delete(entry.key()).delete(Keys.tokenByHash(token.getHash().toByteArray()));
+        continue;
+      }
+      all++;
+      own += token.getPrincipal().equals(principal) ? 1 : 0;
+    }
+    if (own >= TOKENS_EACH_MAX || all >= TOKENS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          own >= TOKENS_EACH_MAX
+              ? "the principal '" + principal + "' has " + TOKENS_EACH_MAX + " tokens already"
+              : "the tenant '" + tenant + "' has " + TOKENS_MAX + " tokens already",
+          "Revoke those that nobody uses.");
+    }
+  }
+
+  private static long expiry(long now, long lifetimeSeconds) {
+    if (lifetimeSeconds == 0) {
+      return 0;
+    }
+    long millis = TimeUnit.SECONDS.toMillis(lifetimeSeconds);
+    if (lifetimeSeconds < 0 || millis > Long.MAX_VALUE - now) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST, "a token's lifetime of that many seconds cannot be counted");
+    }
+    return now + millis;
+  }
+
+  static TokenRecord record(
+      String principal, String label, String token, long createdMillis, long expiresMillis) {
+    return TokenRecord.newBuilder()
+        .setPrincipal(principal)
+        .setLabel(label)
+        .setCreatedMillis(createdMillis)
+        .setExpiresMillis(expiresMillis)
+        .setHash(ByteString.copyFrom(Tokens.hash(token)))
+        .build();
+  }
+
+  static ConditionalWrite putToken(
+      ConditionalWrite write, String tenant, String id, TokenRecord record) {
+    byte[] hashKey = Keys.tokenByHash(record.getHash().toByteArray());
+    return write
+        .requireAbsent(
+            hashKey,
+            () -> new WeirException(ErrorCode.ALREADY_EXISTS, "the token is in use already"))
+        .put(Keys.token(tenant, id), record)
+        .put(hashKey, TokenPointer.newBuilder().setTenant(tenant).setTokenId(id).build());
+  }
+
+  /**
+   * Revokes a token and its descendants.
+   *
+   * @param callerTokenId survives if it is a descendant, so that a token can replace its parent
+   * @throws WeirException RESOURCE_NOT_FOUND
+   */
+  public void revokeToken(String tenant, String tokenId, String callerTokenId) {
+    var unused =
+        Overtaken.retry(
+            "the list of tokens",
+            () ->
+                log.read(
+                        view -> {
+                          Versioned<byte[]> found = view.find(Keys.token(tenant, tokenId));
+                          if (found == null) {
+                            throw new WeirException(
+                                ErrorCode.RESOURCE_NOT_FOUND,
+                                "there is no token of id '" + tokenId + "'");
+                          }
+                          // No child may be created between this read and the write.
+                          byte[] version = Keys.accessVersion(tenant);
+                          ConditionalWrite write =
+                              Overtaken.unlessUnchanged(
+                                      ConditionalWrite.of(tenant), version, view.find(version))
+                                  .changesAccess();
+                          String grandparent =
+                              Records.parse(found.value(), TokenRecord.parser()).getParentId();
+                          revoke(
+                              view,
+                              tenant,
+                              token -> token.id().equals(tokenId),
+                              write,
+                              callerTokenId,
+                              grandparent);
+                          return write;
+                        })
+                    .commit(log));
+  }
+
+  /** Adds the revocation of a user's tokens and their descendants to a write. */
+  static void revokeAll(StateView view, String tenant, String principal, ConditionalWrite write) {
+    revoke(view, tenant, token -> token.record().getPrincipal().equals(principal), write, "", "");
+  }
+
+  private record Stored(String id, TokenRecord record) {}
+
+  private static void revoke(
+      StateView view,
+      String tenant,
+      Predicate<Stored> isRoot,
+      ConditionalWrite write,
+      String survivor,
+      String survivorParent) {
+    Map<String, List<Stored>> children = new HashMap<>();
+    Deque<Stored> pending = new ArrayDeque<>();
+    for (StateView.Entry entry : view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)) {
+      Stored token =
+          new Stored(Keys.nameOf(entry.key()), Records.parse(entry, TokenRecord.parser()));
+      if (isRoot.test(token)) {
+        pending.add(token);
+      } else {
+        children.computeIfAbsent(token.record().getParentId(), id -> new ArrayList<>()).add(token);
+      }
+    }
+    while (!pending.isEmpty()) {
+      Stored token = pending.poll();
+      write
+          .delete(Keys.token(tenant, token.id()))
+          .delete(Keys.tokenByHash(token.record().getHash().toByteArray()));
+      for (Stored child : children.getOrDefault(token.id(), List.of())) {
+        if (child.id().equals(survivor)) {
+          write.put(
+              Keys.token(tenant, survivor),
+              child.record().toBuilder().setParentId(survivorParent).build());
+        } else {
+          pending.add(child);
+        }
+      }
+    }
+  }
+
+  /** All tokens without the tokens themselves, by id. */
+  public List<TokenInfo> listTokens(String tenant) {
+    return log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)).stream()
+        .map(TokenStore::info)
+        .toList();
+  }
+
+  private static TokenInfo info(StateView.Entry entry) {
+    TokenRecord token = Records.parse(entry, TokenRecord.parser());
+    return TokenInfo.newBuilder()
+        .setTokenId(Keys.nameOf(entry.key()))
+        .setPrincipal(token.getPrincipal())
+        .setLabel(token.getLabel())
+        .setCreatedEpochMillis(token.getCreatedMillis())
+        .setExpiresEpochMillis(token.getExpiresMillis())
+        .build();
+  }
+}

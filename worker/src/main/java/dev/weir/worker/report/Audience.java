@@ -1,0 +1,79 @@
+package dev.weir.worker.report;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.worker.run.Owners;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines whose rows a mail address receives in one run of a report. A user receives the rows
+ * that both the user and the author may read; an external address receives the author's rows.
+ */
+final class Audience {
+  private final Caller author;
+  private final OutputGuard guard;
+  private final Map<String, Caller> users = new HashMap<>();
+  private final Set<String> knownNames;
+
+  Audience(Owners owners, Caller author) {
+    this.author = author;
+    this.guard = owners.guard();
+    owners
+        .users()
+        .list(author.tenant())
+        .forEach(user -> users.merge(fold(user.principal()), user, Caller::limitedBy));
+    this.knownNames =
+        owners.users().listKnownNames(author.tenant()).stream()
+            .map(Audience::fold)
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * The caller whose rows an address receives.
+   *
+   * @param address null for a webhook or bucket
+   * @throws WeirException PERMISSION_DENIED for a former user or a role member without a user, who
+   *     must not gain the author's rows by losing permissions
+   */
+  Caller reader(@Nullable String address) {
+    if (isExternal(address)) {
+      return author;
+    }
+    Caller user = users.get(fold(String.valueOf(address)));
+    if (user == null) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "The recipient "
+              + address
+              + " is a former user or a role member without a user, and may read nothing.",
+          "Remove the address from the report, or create the user and grant it a role.");
+    }
+    return user.limitedBy(author);
+  }
+
+  /** Whether an address may receive a text that was produced with the author's permissions. */
+  boolean maySee(@Nullable String address, @Nullable OutputAccess access) {
+    if (isExternal(address)) {
+      return true;
+    }
+    Caller user = users.get(fold(String.valueOf(address)));
+    return user != null && guard.forViewer(user).allows(access);
+  }
+
+  private boolean isExternal(@Nullable String address) {
+    return address == null
+        || (!users.containsKey(fold(address)) && !knownNames.contains(fold(address)));
+  }
+
+  private static String fold(String address) {
+    return address.toLowerCase(Locale.ROOT);
+  }
+}
