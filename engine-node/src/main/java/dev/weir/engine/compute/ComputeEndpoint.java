@@ -320,7 +320,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .setFilesRead(plan.filesRead())
                       .setFilesTotal(plan.filesTotal())
                       .setRowsPlanned(plan.rowsPlanned())
-                      .setRowsTotal(plan.rowsTotal()))
+                      .setRowsTotal(plan.rowsTotal())
+                      .addAllWarnings(plan.warnings()))
               .build());
       telling =
           timer.scheduleWithFixedDelay(

@@ -125,7 +125,7 @@ final class RemoteRunner implements StatementRunner {
         planned.getFilesTotal(),
         planned.getRowsPlanned(),
         planned.getRowsTotal(),
-        List.of());
+        planned.getWarningsList());
   }
 
   private static RunTotals totals(Done done) {
