@@ -322,6 +322,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(130)
+  void shouldStoreTheValuesThatWereSent() throws Exception {
+    StoredValues.check(admin);
+  }
+
+  @Test
   @Order(120)
   void shouldDeleteOrphanFiles() throws Exception {
     String table = "/iceberg/v1/namespaces/default/tables/swept";

@@ -32,6 +32,8 @@ final class TypeNames {
           Map.entry("TIMESTAMP WITH TIME ZONE", "TIMESTAMPTZ"));
   private static final Pattern TEXT_LENGTH =
       Pattern.compile("\\b(VARCHAR|CHAR|TEXT)\\s*\\([0-9]+\\)");
+  private static final Pattern FLOAT_BITS =
+      Pattern.compile("\\bFLOAT\\s*\\(\\s*([0-9]{1,2})\\s*\\)");
   private static final Pattern WORDS =
       Pattern.compile("[A-Z][A-Z0-9_]*( (PRECISION|WITH TIME ZONE|WITHOUT TIME ZONE))?");
 
@@ -44,6 +46,11 @@ final class TypeNames {
   static String normalise(String type) {
     String plain = type.strip().toUpperCase(Locale.ROOT).replaceAll("\\s+", " ");
     plain = TEXT_LENGTH.matcher(plain).replaceAll("$1");
+    plain =
+        FLOAT_BITS
+            .matcher(plain)
+            .replaceAll(
+                bits -> Integer.parseInt(bits.group(1)) <= Float.PRECISION ? "FLOAT" : "DOUBLE");
     plain =
         WORDS.matcher(plain).replaceAll(word -> ALIASES.getOrDefault(word.group(), word.group()));
     return plain.replaceAll("\\s*([(),\\[\\]])\\s*", "$1");

@@ -1,5 +1,7 @@
 package dev.weir.engine.command;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -13,6 +15,19 @@ import java.util.List;
  */
 public record SqlSlice(
     StatementText statement, int offset, String text, List<Parameter> parameters) {
+
+  /** The text from {@code start} to {@code end}, exclusive, with the parameters in it. */
+  public SqlSlice part(int start, int end) {
+    int found =
+        Collections.binarySearch(
+            parameters, new Parameter(start, 0, 0), Comparator.comparingInt(Parameter::offset));
+    List<Parameter> inside =
+        parameters.subList(found < 0 ? -found - 1 : found, parameters.size()).stream()
+            .takeWhile(each -> each.offset() < end)
+            .map(each -> new Parameter(each.offset() - start, each.length(), each.index()))
+            .toList();
+    return new SqlSlice(statement, offset + start, text.substring(start, end), inside);
+  }
 
   /**
    * A placeholder of a value.

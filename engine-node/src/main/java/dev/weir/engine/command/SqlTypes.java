@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,7 @@ public final class SqlTypes {
       return simple;
     }
     return switch (type.name()) {
+      case "FLOAT" -> floating(column, type.arguments());
       case "DECIMAL", "NUMERIC", "DEC" -> decimal(column, type.arguments());
       case "UBIGINT", "UINT64" -> Types.DecimalType.of(20, 0);
       case "ENUM", "JSON", "NULL" -> Types.StringType.get();
@@ -116,7 +118,7 @@ public final class SqlTypes {
           "INT32" ->
           Types.IntegerType.get();
       case "BIGINT", "INT8", "LONG", "INT64", "UINTEGER" -> Types.LongType.get();
-      case "FLOAT", "REAL", "FLOAT4" -> Types.FloatType.get();
+      case "REAL", "FLOAT4" -> Types.FloatType.get();
       case "DOUBLE", "DOUBLE PRECISION", "FLOAT8" -> Types.DoubleType.get();
       case "VARCHAR", "TEXT", "STRING", "CHAR", "BPCHAR", "CHARACTER", "CHARACTER VARYING" ->
           Types.StringType.get();
@@ -129,6 +131,18 @@ public final class SqlTypes {
       case "BLOB", "BYTEA", "BINARY", "VARBINARY" -> Types.BinaryType.get();
       default -> null;
     };
+  }
+
+  /** The argument of {@code FLOAT(p)} is the number of bits in the significand. */
+  private static Type floating(String column, List<Integer> arguments) {
+    int bits = arguments.isEmpty() ? Float.PRECISION : arguments.getFirst();
+    if (arguments.size() > 1 || bits < 1 || bits > Double.PRECISION) {
+      throw refused(
+          column,
+          arguments.stream().map(String::valueOf).collect(Collectors.joining(",", "FLOAT(", ")")),
+          "FLOAT(p) takes 1 to 53 bits. Use DOUBLE, or DECIMAL(p,s) for decimal digits.");
+    }
+    return bits <= Float.PRECISION ? Types.FloatType.get() : Types.DoubleType.get();
   }
 
   private static Type decimal(String column, List<Integer> arguments) {

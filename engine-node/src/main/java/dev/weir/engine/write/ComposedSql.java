@@ -7,7 +7,9 @@ import dev.weir.engine.command.SqlSlice;
 import dev.weir.engine.command.StatementText;
 import dev.weir.engine.query.QueryContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,9 @@ final class ComposedSql {
 
   /** Those of the query are numbered by their place here, from 1. */
   private final List<Parameter> parameters = new ArrayList<>();
+
+  /** Number in the query by index in the statement. */
+  private final Map<Integer, Integer> numbers = new HashMap<>();
 
   /** A parameter of the statement, by its number from 0, and where it stands first. */
   private record Parameter(int index, StatementText statement, int offset, int length) {}
@@ -91,9 +96,9 @@ final class ComposedSql {
   }
 
   private int numberOf(SqlSlice slice, SqlSlice.Parameter parameter) {
-    int known = indexes().indexOf(parameter.index());
-    if (known >= 0) {
-      return known + 1;
+    Integer known = numbers.putIfAbsent(parameter.index(), parameters.size() + 1);
+    if (known != null) {
+      return known;
     }
     parameters.add(
         new Parameter(

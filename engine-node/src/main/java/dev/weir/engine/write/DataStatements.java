@@ -208,22 +208,28 @@ public final class DataStatements implements AutoCloseable {
     TableIdentifier name = TableAccess.identifier(relation);
     Table table = VerifiedCommits.load(catalogs, name, context);
     List<String> columns = columns(insert, TableLayout.of(table));
-    ComposedSql text = query(insert, rows);
+    InsertRows values = new InsertRows(insert, TableLayout.of(table));
+    ComposedSql text = query(insert, values, rows);
     QueryContext bound = text.bind(context);
-    OpenQuery query = QuerySource.open(sessions, bound, text, new StatementRun(bound, progress));
-    requireMatching(columns, query);
-    try (MappedSource source = query.to(columns)) {
-      query.tell(progress, name, false, columns);
-      return insert.orReplace()
-          ? replacement.replace(table, source, LoadRecord.NONE, bound, progress)
-          : writer.append(table, source, check, LoadRecord.NONE, bound, progress);
+    try {
+      OpenQuery query = QuerySource.open(sessions, bound, text, new StatementRun(bound, progress));
+      requireMatching(columns, query);
+      try (MappedSource source = query.to(columns)) {
+        query.tell(progress, name, false, columns);
+        return insert.orReplace()
+            ? replacement.replace(table, source, LoadRecord.NONE, bound, progress)
+            : writer.append(table, source, check, LoadRecord.NONE, bound, progress);
+      }
+    } catch (WeirException failure) {
+      throw values.explain(failure, sessions, context);
     }
   }
 
-  private static ComposedSql query(DataCommand.Insert insert, @Nullable ParameterRows rows) {
+  private static ComposedSql query(
+      DataCommand.Insert insert, InsertRows values, @Nullable ParameterRows rows) {
     SqlSlice row = rows == null ? null : SingleRow.of(insert.query());
     return rows == null || row == null
-        ? new ComposedSql().add(insert.query())
+        ? values.addTo(new ComposedSql())
         : new ComposedSql(rows)
             .add("SELECT ")
             .add(row)
@@ -258,9 +264,13 @@ public final class DataStatements implements AutoCloseable {
     }
   }
 
-  /** Makes a table with the columns and rows of a query; it is there with all of them or not. */
+  /**
+   * Makes a table with the columns and rows of a query; it is there with all of them or not.
+   *
+   * @param replace whether the table exists and the caller may replace it
+   */
   public WriteResult createAs(
-      TableCommand.CreateTableAs command, QueryContext context, Progress progress)
+      TableCommand.CreateTableAs command, boolean replace, QueryContext context, Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(command.table(), context);
     ComposedSql text = new ComposedSql().add(command.query());
@@ -271,7 +281,7 @@ public final class DataStatements implements AutoCloseable {
       query.tell(progress, name, true, columns);
       TableDefinition definition = TableDefinition.derived(query.columns(), command.clauses());
       Transaction made =
-          command.orReplace()
+          replace
               ? creation.beginReplace(name, definition, context)
               : creation.begin(name, definition, context);
       return creation.finish(

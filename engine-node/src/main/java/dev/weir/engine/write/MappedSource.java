@@ -1,6 +1,5 @@
 package dev.weir.engine.write;
 
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.duck.FieldMapping;
 import dev.weir.engine.sql.SqlText;
@@ -8,7 +7,6 @@ import dev.weir.engine.sql.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -89,6 +87,14 @@ class MappedSource implements RowSource {
   }
 
   @Override
+  public List<String> omittedColumns(TableLayout layout) {
+    return layout.schema().columns().stream()
+        .map(Types.NestedField::name)
+        .filter(name -> !columns.containsKey(name))
+        .toList();
+  }
+
+  @Override
   public boolean keyIsUnique() {
     return keyIsUnique;
   }
@@ -116,8 +122,8 @@ class MappedSource implements RowSource {
       if (column == null || column.engineType().equals(type)) {
         continue;
       }
-      if (SqlFailures.messageOf(failure).contains(column.engineType() + " -> " + type + ")")) {
-        return Optional.of(mismatch(field, column, type, failure));
+      if (CastFailures.isUnsupported(failure, column.engineType(), field)) {
+        return Optional.of(CastFailures.typeMismatch(field, column.engineType(), failure));
       }
       try {
         Optional<WeirException> bad = findBadValue(run, field, column, type, failure);
@@ -126,25 +132,11 @@ class MappedSource implements RowSource {
         }
       } catch (SQLException stillFails) {
         if (SqlFailures.kindOf(stillFails) == SqlFailures.Kind.BINDER) {
-          return Optional.of(mismatch(field, column, type, failure));
+          return Optional.of(CastFailures.typeMismatch(field, column.engineType(), failure));
         }
       }
     }
     return Optional.empty();
-  }
-
-  private static WeirException mismatch(
-      Types.NestedField field, Column column, String type, SQLException failure) {
-    return new WeirException(
-        ErrorCode.TYPE_MISMATCH,
-        "column "
-            + field.name()
-            + " is "
-            + type
-            + ", what is to be written is "
-            + column.engineType(),
-        "Convert it in the statement, or change the order of the columns.",
-        failure);
   }
 
   private Optional<WeirException> findBadValue(
@@ -166,27 +158,16 @@ class MappedSource implements RowSource {
         rows ->
             rows.next()
                 ? Optional.of(
-                    new WeirException(
-                        ErrorCode.VALUE_ERROR,
-                        String.format(
-                            Locale.ROOT,
-                            "%s %d, column %s: '%s' is no %s, or out of its range",
-                            line == null ? "row" : "line",
-                            rows.getLong(1),
-                            field.name(),
-                            shortened(rows.getString(2)),
-                            type),
-                        "Nothing was written. Mend the value, or use TRY_CAST to make it NULL.",
+                    CastFailures.invalidValue(
+                        (line == null ? "row " : "line ") + rows.getLong(1),
+                        field,
+                        rows.getString(2),
                         failure))
                 : Optional.empty());
   }
 
   private String place() {
     return line == null ? rowNumber() : line;
-  }
-
-  private static String shortened(String value) {
-    return value.length() <= 60 ? value : value.substring(0, 60) + "…";
   }
 
   @Override

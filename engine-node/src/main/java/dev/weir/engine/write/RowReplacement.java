@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.command.CommandRunner.Progress;
 import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.write.KeyedRewrite.Keys;
 import dev.weir.engine.write.KeyedRewrite.Outcome;
 import java.io.IOException;
@@ -12,9 +13,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.OverwriteFiles;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
@@ -48,6 +52,13 @@ final class RowReplacement {
   WriteResult replace(
       Table table, RowSource source, LoadRecord record, QueryContext context, Progress progress)
       throws InterruptedException {
+    List<String> omitted = source.omittedColumns(TableLayout.of(table));
+    if (!omitted.isEmpty()) {
+      progress.warn(
+          "Rows are replaced as a whole, so a replaced row loses its values in the columns that were not given: "
+              + omitted.stream().map(SqlText::readable).collect(Collectors.joining(", "))
+              + ". To keep them, use INSERT … ON CONFLICT DO UPDATE SET column = excluded.column.");
+    }
     return replace(table, source, record, false, context, progress);
   }
 
@@ -205,8 +216,24 @@ final class RowReplacement {
           overwrite.conflictDetectionFilter(conflicts).validateNoConflictingData();
           if (base != null) {
             overwrite.validateFromSnapshot(base.snapshotId()).validateNoConflictingDeletes();
+            if (!outcome.removed().isEmpty()) {
+              overwrite.validateWith(ancestors -> hasNoEqualityDeletesSince(base, ancestors));
+            }
           }
         };
     writer.committing(rewritten, work, () -> record.commit(table, context.queryId(), changes));
+  }
+
+  /**
+   * Iceberg validates only the deletes whose bounds match the conflict filter. A concurrent delete
+   * of any other row of a rewritten file would be lost.
+   *
+   * @param ancestors of the commit, newest first
+   */
+  private static boolean hasNoEqualityDeletesSince(Snapshot base, Iterable<Snapshot> ancestors) {
+    return StreamSupport.stream(ancestors.spliterator(), false)
+        .takeWhile(snapshot -> snapshot.snapshotId() != base.snapshotId())
+        .noneMatch(
+            snapshot -> snapshot.summary().containsKey(SnapshotSummary.ADD_EQ_DELETE_FILES_PROP));
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
 import java.sql.SQLException;
+import java.util.List;
 import org.duckdb.DuckDBConnection;
 
 /** Rows that are to be written: a query and the open connection that it runs on. */
@@ -16,6 +17,9 @@ interface RowSource extends AutoCloseable {
    * @param layout of the table now
    */
   String query(TableLayout layout);
+
+  /** Columns of the table for which the source has no values. */
+  List<String> omittedColumns(TableLayout layout);
 
   /** Whether keys were made so that no two are the same. */
   boolean keyIsUnique();

@@ -1,5 +1,6 @@
 package dev.weir.engine.write;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.command.CommandRunner.Progress;
@@ -67,6 +68,8 @@ final class RowUpserts {
       Table table = VerifiedCommits.load(catalogs, name, context);
       try {
         return runOnce(table, name, insert, context, progress);
+      } catch (WeirException failure) {
+        throw new InsertRows(insert, TableLayout.of(table)).explain(failure, sessions, context);
       } catch (RuntimeException failure) {
         if (!CommitFailures.isConflict(failure) || attempt >= attemptsMax) {
           throw CommitFailures.of(failure, "commit to " + name);
@@ -81,12 +84,13 @@ final class RowUpserts {
     TableLayout layout = TableLayout.of(table);
     RowReplacement.requireKey(layout);
     List<String> columns = DataStatements.columns(insert, layout);
-    ComposedSql rows = new ComposedSql().add(insert.query());
+    InsertRows values = new InsertRows(insert, layout);
+    ComposedSql rows = values.addTo(new ComposedSql());
     OpenQuery given = open(rows, rows.bind(context), progress);
     DataStatements.requireMatching(columns, given);
     given.session().close();
     UpsertStatement statement =
-        new UpsertStatement(name, insert, insert.conflict(), columns, layout);
+        new UpsertStatement(name, insert, insert.conflict(), columns, values, layout);
     ComposedSql text = statement.query();
     QueryContext bound = text.bind(context);
     OpenQuery query = open(text, bound, progress);

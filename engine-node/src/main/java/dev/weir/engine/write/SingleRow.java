@@ -27,13 +27,6 @@ final class SingleRow {
         return null;
       }
     }
-    int start = tokens.get(1).end();
-    return new SqlSlice(
-        query.statement(),
-        query.offset() + start,
-        sql.substring(start, tokens.getLast().start()),
-        query.parameters().stream()
-            .map(each -> new SqlSlice.Parameter(each.offset() - start, each.length(), each.index()))
-            .toList());
+    return query.part(tokens.get(1).end(), tokens.getLast().start());
   }
 }

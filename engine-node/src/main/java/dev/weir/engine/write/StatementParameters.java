@@ -82,12 +82,13 @@ public final class StatementParameters {
                 known.put(parameter, typeOf(columns.get(column), layout));
               }
             });
+    InsertRows rows = new InsertRows(insert, layout);
     if (insert.conflict() == null) {
-      return ask(new ComposedSql().add(insert.query()), known, context);
+      return ask(rows.addTo(new ComposedSql()), known, context);
     }
     known.putAll(assigned(insert.conflict().assignments(), layout));
     UpsertStatement statement =
-        new UpsertStatement(target.name(), insert, insert.conflict(), columns, layout);
+        new UpsertStatement(target.name(), insert, insert.conflict(), columns, rows, layout);
     return ask(statement.query(), known, context);
   }
 

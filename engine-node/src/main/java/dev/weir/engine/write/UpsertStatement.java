@@ -29,6 +29,7 @@ record UpsertStatement(
     Insert insert,
     Conflict conflict,
     List<String> columns,
+    InsertRows rows,
     TableLayout layout) {
 
   /**
@@ -75,7 +76,8 @@ record UpsertStatement(
   /** Rows whose keys are not there; of several with one key the first. */
   private ComposedSql newRows(ComposedSql query) {
     query.add("SELECT " + join(layout.schema().columns(), this::given));
-    query.add(" FROM (SELECT *, row_number() OVER () AS weir_row FROM (").add(insert.query());
+    query.add(" FROM (SELECT *, row_number() OVER () AS weir_row FROM (");
+    rows.addTo(query);
     query.add("\n) AS weir_rows(" + places() + ")) AS weir_new ANTI JOIN " + table() + " ON ");
     query.add(sameKey(this::given));
     return query
@@ -90,11 +92,14 @@ record UpsertStatement(
     String before = "SELECT ";
     for (Types.NestedField field : layout.schema().columns()) {
       SqlSlice value = values.get(field.name());
-      query.add(before + "CASE WHEN " + isNew + " THEN " + excluded(field) + " ELSE ");
+      // Without the casts, CASE would coerce its branches to a common type.
+      String toColumn = " AS " + SqlTypeNames.of(field.type()) + ")";
+      query.add(
+          before + "CASE WHEN " + isNew + " THEN CAST(" + excluded(field) + toColumn + " ELSE ");
       if (value == null) {
         query.add(alias() + "." + SqlText.name(field.name()));
       } else {
-        query.add("(").add(value).add("\n)");
+        query.add("CAST((").add(value).add("\n)" + toColumn);
       }
       query.add(" END");
       before = ", ";
@@ -106,7 +111,7 @@ record UpsertStatement(
                 layout.schema().columns(),
                 field -> SqlText.name(field.name()) + " := " + given(field))
             + ") AS excluded FROM (");
-    query.add(insert.query()).add("\n) AS weir_rows(" + places() + ")) AS weir_new LEFT JOIN ");
+    rows.addTo(query).add("\n) AS weir_rows(" + places() + ")) AS weir_new LEFT JOIN ");
     query.add(table() + " ON " + sameKey(this::excluded));
     if (conflict.where() != null) {
       query.add(" WHERE " + isNew + " OR (").add(conflict.where()).add("\n)");
@@ -128,11 +133,14 @@ record UpsertStatement(
     return "weir_" + index;
   }
 
-  /** What the row of the statement has for a column; keys as they are stored, to be compared. */
+  /**
+   * The statement's value for a column. Keys are cast to be compared. As in DuckDB, the other
+   * values of a VALUES list have their column's type, and those of a query retain their own.
+   */
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());
     String value = index < 0 ? FieldMapping.writeDefault(field) : place(index);
-    return layout.isKey(field) || index < 0
+    return layout.isKey(field) || index < 0 || rows.isValuesList()
         ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
         : value;
   }

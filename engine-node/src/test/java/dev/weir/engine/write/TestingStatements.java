@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.command.Command;
 import dev.weir.engine.command.CommandResult;
+import dev.weir.engine.command.CommandRunner;
 import dev.weir.engine.command.run.ClusterDirectory;
 import dev.weir.engine.command.run.Statements;
 import dev.weir.engine.outside.Connections;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
@@ -122,6 +124,29 @@ public final class TestingStatements implements AutoCloseable {
       throws InterruptedException {
     Command command = statements.parse(sql).orElseThrow();
     return statements.run(command, context(caller, sql, parameters), (rows, bytes, percent) -> {});
+  }
+
+  /** Runs a statement and returns its warnings. */
+  public List<String> warningsOf(String sql) throws InterruptedException {
+    List<String> warnings = new ArrayList<>();
+    run(context(ADMIN, sql), warnings::add);
+    return warnings;
+  }
+
+  /** Runs the statement of the context. */
+  public void run(QueryContext context, Consumer<String> warnings) throws InterruptedException {
+    statements.run(
+        statements.parse(context.request().sql()).orElseThrow(),
+        context,
+        new CommandRunner.Progress() {
+          @Override
+          public void report(long rows, long bytes, double percent) {}
+
+          @Override
+          public void warn(String warning) {
+            warnings.accept(warning);
+          }
+        });
   }
 
   public static QueryContext context(Caller caller, String sql, @Nullable Object... parameters) {

@@ -38,6 +38,7 @@ final class CatalogStatements {
   private final TableAccess access;
   private final DataStatements data;
   private final ViewStatements views;
+  private final DdlRetries retries = new DdlRetries();
 
   CatalogStatements(
       Catalogs catalogs, TableAccess access, DataStatements data, ViewStatements views) {
@@ -48,6 +49,11 @@ final class CatalogStatements {
   }
 
   CommandResult run(TableCommand command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    return retries.run(command, context, () -> runOnce(command, context, progress));
+  }
+
+  private CommandResult runOnce(TableCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     return switch (command) {
       case TableCommand.CreateNamespace create -> createNamespace(create, context);
@@ -131,7 +137,7 @@ final class CatalogStatements {
     } else {
       requireAbsent(there, name);
     }
-    return Answers.count(data.createAs(create, context, progress).rows());
+    return Answers.count(data.createAs(create, there.isPresent(), context, progress).rows());
   }
 
   static void requireAbsent(Optional<Relation> there, TableIdentifier name) {

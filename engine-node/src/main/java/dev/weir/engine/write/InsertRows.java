@@ -1,0 +1,140 @@
+package dev.weir.engine.write;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.command.DataCommand;
+import dev.weir.engine.command.SqlSlice;
+import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.query.SessionOpener;
+import dev.weir.engine.query.SqlSession;
+import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.write.QuerySource.OpenQuery;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query of an INSERT, written so that each value of a VALUES list reaches its column without
+ * passing through the type of another row's value. Immutable.
+ */
+final class InsertRows {
+  /** A column with literals of only one of these kinds has a common type that changes none. */
+  private static final List<Pattern> UNIFORM_LITERALS =
+      List.of(Pattern.compile("(?i)null|'[^']*+'"), Pattern.compile("(?i)null|-?[0-9]{1,18}"));
+
+  private final SqlSlice query;
+  private final @Nullable ValuesList values;
+  private final List<Types.NestedField> targets;
+
+  /**
+   * Columns whose values are cast one by one. Casting all would triple the size of a large list.
+   */
+  private final BitSet mixed = new BitSet();
+
+  InsertRows(DataCommand.Insert insert, TableLayout layout) {
+    this.query = insert.query();
+    this.targets = DataStatements.columns(insert, layout).stream().map(layout::column).toList();
+    ValuesList list = ValuesList.of(query);
+    // A row of another length fails later, with a message about the number of values.
+    this.values =
+        list != null && list.rows().stream().allMatch(row -> row.size() == targets.size())
+            ? list
+            : null;
+    if (values != null && values.rows().size() > 1) {
+      for (int column = 0; column < targets.size(); column++) {
+        mixed.set(column, !isUniform(values, column));
+      }
+    }
+  }
+
+  private static boolean isUniform(ValuesList values, int column) {
+    return UNIFORM_LITERALS.stream()
+        .anyMatch(
+            kind ->
+                values.rows().stream()
+                    .allMatch(row -> kind.matcher(row.get(column).text()).matches()));
+  }
+
+  boolean isValuesList() {
+    return values != null;
+  }
+
+  /** Appends the query to {@code sql} and returns {@code sql}. */
+  ComposedSql addTo(ComposedSql sql) {
+    if (values == null || mixed.isEmpty()) {
+      return sql.add(query);
+    }
+    List<String> types = targets.stream().map(field -> SqlTypeNames.of(field.type())).toList();
+    int copied = 0;
+    for (List<SqlSlice> row : values.rows()) {
+      for (int column = mixed.nextSetBit(0); column >= 0; column = mixed.nextSetBit(column + 1)) {
+        SqlSlice value = row.get(column);
+        int start = value.offset() - query.offset();
+        sql.add(query.part(copied, start))
+            .add("CAST(")
+            .add(value)
+            .add(" AS " + types.get(column) + ")");
+        copied = start + value.text().length();
+      }
+    }
+    return sql.add(query.part(copied, query.text().length()));
+  }
+
+  /**
+   * Adds the row and the column to the failure of a cast that {@link #addTo} wrote. Call it after
+   * the statement's session is closed: it opens another.
+   */
+  WeirException explain(WeirException failure, SessionOpener sessions, QueryContext context)
+      throws InterruptedException {
+    Throwable root = failure;
+    while (root instanceof WeirException) {
+      root = root.getCause();
+    }
+    if (values == null
+        || mixed.isEmpty()
+        || !(root instanceof SQLException cause)
+        || SqlFailures.kindOf(cause) != SqlFailures.Kind.CONVERSION) {
+      return failure;
+    }
+    ComposedSql probe = probe(values);
+    QueryContext bound = probe.bind(context);
+    StatementRun run = new StatementRun(bound, (rows, bytes, percent) -> {});
+    try {
+      OpenQuery open = QuerySource.open(sessions, bound, probe, run);
+      try (SqlSession session = open.session()) {
+        return run.query(
+            session.connection(), open.sql(), rows -> rows.next() ? located(rows, cause) : failure);
+      }
+    } catch (SQLException | WeirException expressionFails) {
+      // The failure is inside of a value's expression, not in the cast to its column.
+      return failure;
+    }
+  }
+
+  /** Selects row, column, text and type of the first value that cannot be cast. */
+  private ComposedSql probe(ValuesList list) {
+    ComposedSql sql = new ComposedSql().add("SELECT * FROM (VALUES ");
+    String separator = "";
+    for (int row = 0; row < list.rows().size(); row++) {
+      for (int column = mixed.nextSetBit(0); column >= 0; column = mixed.nextSetBit(column + 1)) {
+        SqlSlice value = list.rows().get(row).get(column);
+        sql.add(separator + "(" + (row + 1) + ", " + column + ", CASE WHEN TRY_CAST(").add(value);
+        sql.add(" AS " + SqlTypeNames.of(targets.get(column).type()) + ") IS NULL THEN CAST(")
+            .add(value);
+        sql.add(" AS VARCHAR) END, typeof(").add(value).add("))");
+        separator = ", ";
+      }
+    }
+    return sql.add(") AS weir_values(r, c, v, t) WHERE v IS NOT NULL ORDER BY r, c LIMIT 1");
+  }
+
+  private WeirException located(ResultSet bad, SQLException cause) throws SQLException {
+    Types.NestedField field = targets.get(bad.getInt(2));
+    return CastFailures.isUnsupported(cause, bad.getString(4), field)
+        ? CastFailures.typeMismatch(field, bad.getString(4), cause)
+        : CastFailures.invalidValue("row " + bad.getLong(1), field, bad.getString(3), cause);
+  }
+}
