@@ -159,6 +159,7 @@
     </subpackage>
     <subpackage name="catalog">
       <allow pkg="org.apache.iceberg"/>
+      <allow class="dev.weir.storage.iceberg.LocationGuard"/>
     </subpackage>
     <subpackage name="server">
       <allow pkg="(jakarta|io.(netty|quarkus|smallrye|vertx)|org.(eclipse.microprofile|jboss.jandex))" regex="true"/>

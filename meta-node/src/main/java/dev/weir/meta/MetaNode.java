@@ -27,6 +27,7 @@ import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.MovedTables;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import dev.weir.storage.iceberg.TableFolder;
 import io.grpc.ManagedChannel;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -156,7 +157,7 @@ public final class MetaNode implements AutoCloseable {
     // A registered table may name files elsewhere, which Weir does not read either.
     List<String> keys =
         NamedFiles.of(relations, io).stream()
-            .filter(location -> location.startsWith(folder))
+            .filter(location -> TableFolder.holds(folder, location))
             .map(store::keyOf)
             .toList();
     return new Copy(state, config.warehouseFolder(), keys);

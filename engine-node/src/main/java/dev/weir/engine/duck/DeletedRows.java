@@ -36,8 +36,6 @@ import org.apache.iceberg.deletes.PositionDeleteIndex;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.IOUtil;
 import org.apache.iceberg.io.SeekableInputStream;
-import org.apache.iceberg.mapping.MappedField;
-import org.apache.iceberg.mapping.NameMapping;
 import org.apache.iceberg.types.Types.NestedField;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -187,19 +185,16 @@ public final class DeletedRows {
       List<DeleteFile> deletes) {
     List<NestedField> fields = key.stream().map(id -> column(table, id)).toList();
     String mapping = ", schema = " + FieldMapping.of(fields, DeletedRows::keyName);
-    String plain = ", hive_partitioning = false)";
-    String rows = "read_parquet(" + SqlText.string(places.pathOf(file.location()));
-    if (names == null) {
-      rows += mapping + plain;
-    } else {
-      NameMapping mapped = ParquetNames.mapping(table);
-      rows =
-          fields.stream()
-              .map(field -> named(table, field, mapped.find(field.fieldId()), names))
-              .collect(
-                  Collectors.joining(
-                      ", ", "(SELECT file_row_number, ", " FROM " + rows + plain + ")"));
-    }
+    String plain = ManifestFacts.CAN_HAVE_NAN + ", hive_partitioning = false)";
+    String rows =
+        fields.stream()
+                .map(field -> keyValue(table, file, names, field))
+                .collect(
+                    Collectors.joining(", ", "(SELECT file_row_number, ", " FROM read_parquet("))
+            + SqlText.string(places.pathOf(file.location()))
+            + (names == null ? mapping : "")
+            + plain
+            + ")";
     List<String> paths = deletes.stream().map(delete -> places.pathOf(delete.location())).toList();
     return "SELECT d.file_row_number FROM "
         + rows
@@ -218,15 +213,19 @@ public final class DeletedRows {
     return "k" + field.fieldId();
   }
 
-  private static String named(
-      ResolvedTable table, NestedField field, @Nullable MappedField mapped, List<String> names) {
-    String name = ParquetNames.find(table, field, mapped, names);
-    return "CAST("
-        + (name == null ? FieldMapping.initialDefault(field) : SqlText.name(name))
-        + " AS "
-        + SqlTypeNames.of(field.type())
-        + ") AS "
-        + keyName(field);
+  /** The value of a key column in the rows of a data file, which need not store the column. */
+  private static String keyValue(
+      ResolvedTable table, DataFile file, @Nullable List<String> names, NestedField field) {
+    String value = ManifestFacts.partitionValue(table, file, field);
+    if (value == null && names == null) {
+      return keyName(field);
+    }
+    if (value == null) {
+      String name =
+          ParquetNames.find(table, field, ParquetNames.mapping(table).find(field.fieldId()), names);
+      value = name == null ? FieldMapping.initialDefault(field) : SqlText.name(name);
+    }
+    return "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ") AS " + keyName(field);
   }
 
   /** A column that rows are deleted by; the table may have lost it since. */

@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.MetadataColumns;
-import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.mapping.MappedField;
 import org.apache.iceberg.mapping.NameMapping;
 import org.apache.iceberg.types.Type.TypeID;
@@ -56,21 +55,32 @@ public record FileRows(
   public record Source(
       DataFile file, List<String> paths, List<String> names, @Nullable String deleted) {}
 
-  /** Files that are read alike. */
-  private record Kind(List<String> names, boolean deletes) {}
+  /**
+   * Files that are read alike.
+   *
+   * @param fromPartition columns whose values are taken from the partition
+   */
+  private record Kind(List<String> names, boolean deletes, List<NestedField> fromPartition) {}
 
   /** The text for these files; at least one. */
   public String of(List<Source> files) {
     Map<Kind, List<Source>> kinds = new LinkedHashMap<>();
     for (Source file : files) {
+      List<NestedField> fromPartition =
+          file.file().partition().size() == 0
+              ? List.of()
+              : columns.stream()
+                  .filter(field -> ManifestFacts.isOnlyInPartition(table, file.file(), field))
+                  .toList();
       kinds
           .computeIfAbsent(
-              new Kind(file.names(), file.deleted() != null), unseen -> new ArrayList<>())
+              new Kind(file.names(), file.deleted() != null, fromPartition),
+              unseen -> new ArrayList<>())
           .add(file);
     }
     boolean plain =
         kinds.size() == 1
-            && kinds.containsKey(new Kind(List.of(), false))
+            && kinds.containsKey(new Kind(List.of(), false, List.of()))
             && columns.stream().noneMatch(field -> isHistory(field) || hasNanoseconds(field));
     return plain
         ? read(files)
@@ -88,7 +98,7 @@ public record FileRows(
                     (isHistory(field)
                             ? history(field, files, mapping == null)
                             : mapping == null
-                                ? cut(field, SqlText.name(field.name()))
+                                ? identified(field, files, kind)
                                 : named(field, files, mapping.find(field.fieldId()), kind.names()))
                         + " AS "
                         + SqlText.name(field.name()))
@@ -109,12 +119,25 @@ public record FileRows(
   }
 
   private String read(List<Source> files, String schema) {
+    boolean nan =
+        columns.stream()
+            .anyMatch(
+                field ->
+                    files.stream().anyMatch(file -> ManifestFacts.mayHaveNan(file.file(), field)));
     return "read_parquet("
         + SqlText.strings(files.stream().flatMap(file -> file.paths().stream()).toList())
         + schema
+        + (nan ? ManifestFacts.CAN_HAVE_NAN : "")
         + ", hive_partitioning = false"
         + (withFile ? ", filename = '" + FILE + "'" : "")
         + ")";
+  }
+
+  /** The value of a column in files with ids. */
+  private String identified(NestedField field, List<Source> files, Kind kind) {
+    return kind.fromPartition().contains(field)
+        ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"
+        : cut(field, SqlText.name(field.name()));
   }
 
   /** The value of a column in files without ids. */
@@ -124,8 +147,10 @@ public record FileRows(
     String value =
         name != null
             ? cut(field, SqlText.name(name))
-            : files.stream().anyMatch(file -> partitionField(file, field) >= 0)
-                ? each(files, file -> partitionValue(file, field))
+            : files.stream()
+                    .anyMatch(
+                        file -> ManifestFacts.partitionValue(table, file.file(), field) != null)
+                ? partitionValues(field, files)
                 : FieldMapping.initialDefault(field);
     return "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")";
   }
@@ -142,21 +167,13 @@ public record FileRows(
     return (zoned ? Microseconds.TIMESTAMPTZ : Microseconds.TIMESTAMP).formatted(value);
   }
 
-  private int partitionField(Source file, NestedField field) {
-    List<PartitionField> fields =
-        Objects.requireNonNull(table.metadata().spec(file.file().specId())).fields();
-    for (int i = 0; i < fields.size(); i++) {
-      if (fields.get(i).sourceId() == field.fieldId() && fields.get(i).transform().isIdentity()) {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  private String partitionValue(Source file, NestedField field) {
-    int place = partitionField(file, field);
-    Object value = place < 0 ? null : file.file().partition().get(place, Object.class);
-    return value == null ? "NULL" : SqlText.string(FieldMapping.text(field.type(), value));
+  private String partitionValues(NestedField field, List<Source> files) {
+    return each(
+        files,
+        file ->
+            Objects.requireNonNullElse(
+                ManifestFacts.partitionValue(table, file.file(), field),
+                FieldMapping.initialDefault(field)));
   }
 
   /** A value that all rows of a file have, as the SQL engine picks it by the file's number. */

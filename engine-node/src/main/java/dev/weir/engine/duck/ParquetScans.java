@@ -92,11 +92,17 @@ public final class ParquetScans {
     return deleted.pathOf(table, file, deletes);
   }
 
-  /** Files are added as they are by engines that say then how to name their columns. */
+  /**
+   * Engines that add files without ids usually set a name mapping. Without one, the first file and
+   * those without a sort order are inspected: a file with a sort order was written for the table.
+   */
   private boolean mayLackIds(ResolvedTable table, List<DataFile> files) {
     return !files.isEmpty()
         && (table.metadata().property(TableProperties.DEFAULT_NAME_MAPPING, null) != null
-            || !namesWithoutIds(files.getFirst()).isEmpty());
+            || !namesWithoutIds(files.getFirst()).isEmpty()
+            || files.stream()
+                .filter(file -> file.sortOrderId() == null || file.sortOrderId() == 0)
+                .anyMatch(file -> !namesWithoutIds(file).isEmpty()));
   }
 
   /** The columns of a file without field ids; none when it has them. */

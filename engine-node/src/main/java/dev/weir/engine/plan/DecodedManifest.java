@@ -1,5 +1,6 @@
 package dev.weir.engine.plan;
 
+import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.storage.iceberg.TableFolder;
 import java.util.List;
 import org.apache.iceberg.DataFile;
@@ -29,8 +30,10 @@ record DecodedManifest(List<DataFile> files, String common, boolean plain) {
     return new DecodedManifest(List.copyOf(files), common, plain);
   }
 
-  /** Whether all files are in that folder; told without a look at each. */
-  boolean isWithin(String folder) {
-    return files.isEmpty() || (plain && TableFolder.holds(folder, common));
+  /** Checks each file only if their common prefix does not prove that all are in the location. */
+  void requireWithin(LocationGuard guard) {
+    if (!plain || !guard.holds(common)) {
+      files.forEach(file -> guard.require(file.location()));
+    }
   }
 }

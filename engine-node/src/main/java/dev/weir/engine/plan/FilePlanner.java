@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.resolve.SharedLoads;
 import dev.weir.storage.StorageFailures;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,6 +68,8 @@ public final class FilePlanner {
   }
 
   private PlannedTable prune(ResolvedTable table, Snapshot snapshot, Expression predicate) {
+    LocationGuard guard = new LocationGuard(table.name().toString(), table.metadata().location());
+    guard.requireManifests(snapshot, io);
     boolean all = predicate.op() == Expression.Operation.TRUE;
     boolean none = predicate.op() == Expression.Operation.FALSE;
     InclusiveMetricsEvaluator bounds =
@@ -77,7 +80,7 @@ public final class FilePlanner {
     long rowsTotal = 0;
     long bytesTotal = 0;
     for (ManifestFile manifest : snapshot.dataManifests(io)) {
-      for (DataFile file : entries(table, manifest)) {
+      for (DataFile file : entries(table, manifest, guard)) {
         filesTotal++;
         rowsTotal += file.recordCount();
         bytesTotal += file.fileSizeInBytes();
@@ -105,12 +108,10 @@ public final class FilePlanner {
     return new Evaluator(spec.partitionType(), projected, true);
   }
 
-  private List<DataFile> entries(ResolvedTable table, ManifestFile manifest) {
+  private List<DataFile> entries(ResolvedTable table, ManifestFile manifest, LocationGuard guard) {
     DecodedManifest decoded = manifests.load(manifest.path(), path -> read(table, manifest));
     // For every table again: a manifest of another table may be in the cache already.
-    if (!decoded.isWithin(table.metadata().location())) {
-      throw StrangeFile.of(table.name().toString());
-    }
+    decoded.requireWithin(guard);
     return decoded.files();
   }
 

@@ -3,7 +3,7 @@ package dev.weir.engine.plan;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.resolve.SharedLoads;
-import dev.weir.storage.iceberg.TableFolder;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -57,10 +57,9 @@ final class SnapshotDeletes {
         new BaseTable(new StaticTableOperations(table.metadata(), io), table.name().toString());
     Map<String, List<DeleteFile>> deletes = new HashMap<>();
     try (CloseableIterable<FileScanTask> files =
-        all.newScan().useSnapshot(snapshot.snapshotId()).planFiles()) {
+        LocationGuard.planFiles(all.newScan().useSnapshot(snapshot.snapshotId()))) {
       for (FileScanTask file : files) {
         if (!file.deletes().isEmpty()) {
-          file.deletes().forEach(delete -> requireOwn(table, delete));
           deletes.put(file.file().location(), List.copyOf(file.deletes()));
         }
       }
@@ -68,11 +67,5 @@ final class SnapshotDeletes {
       throw new UncheckedIOException(e);
     }
     return Map.copyOf(deletes);
-  }
-
-  private static void requireOwn(ResolvedTable table, DeleteFile delete) {
-    if (!TableFolder.holds(table.metadata().location(), delete.location())) {
-      throw StrangeFile.of(table.name().toString());
-    }
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ final class FilePublisher {
                   .locationProvider()
                   .newDataLocation(file.partitioning(), file.partition(), name));
     }
+    locations.forEach(LocationGuard.of(table)::require);
     work.journal(locations.stream().map(store::keyOf).toList());
     List<DataFile> published = new ArrayList<>();
     try {

@@ -6,14 +6,13 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.duck.FileRows;
 import dev.weir.engine.duck.FileRows.Source;
 import dev.weir.engine.duck.ParquetNames;
-import dev.weir.engine.plan.StrangeFile;
 import dev.weir.engine.query.SessionOpener;
 import dev.weir.engine.resolve.Pin;
 import dev.weir.engine.resolve.RelationName;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.sql.SqlText;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.iceberg.TableFolder;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,8 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.iceberg.ContentFile;
-import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.HasTableOperations;
@@ -61,9 +58,9 @@ final class StoredFiles {
   static List<FileScanTask> plan(Table table, long snapshotId, Expression filter) {
     List<FileScanTask> files = new ArrayList<>();
     try (CloseableIterable<FileScanTask> planned =
-        scan(table, snapshotId).filter(filter).planFiles()) {
+        LocationGuard.planFiles(scan(table, snapshotId).filter(filter))) {
       for (FileScanTask file : planned) {
-        requireReadable(table, file);
+        requireParquet(file);
         files.add(file);
       }
     } catch (IOException failure) {
@@ -75,7 +72,8 @@ final class StoredFiles {
   /** All data files of a snapshot, with their bounds and what deletes rows of them. */
   static List<FileScanTask> all(Table table, Snapshot snapshot) {
     List<FileScanTask> files = new ArrayList<>();
-    try (CloseableIterable<FileScanTask> planned = scan(table, snapshot.snapshotId()).planFiles()) {
+    try (CloseableIterable<FileScanTask> planned =
+        LocationGuard.planFiles(scan(table, snapshot.snapshotId()))) {
       planned.forEach(files::add);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
@@ -99,30 +97,26 @@ final class StoredFiles {
     return deletes;
   }
 
+  /**
+   * Whole files are rewritten, so every delete of a file is needed. Without {@code
+   * ignoreResiduals}, Iceberg leaves out the equality deletes whose bounds do not match the scan's
+   * filter.
+   */
   private static TableScan scan(Table table, long snapshotId) {
     return table
         .newScan()
         .useSnapshot(snapshotId)
         .includeColumnStats()
+        .ignoreResiduals()
         .planWith(ManifestWork.of(table));
   }
 
-  private static void requireReadable(Table table, FileScanTask file) {
-    requireOwn(table, file.file());
-    for (DeleteFile delete : file.deletes()) {
-      requireOwn(table, delete);
-    }
+  private static void requireParquet(FileScanTask file) {
     if (file.file().format() != FileFormat.PARQUET) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the table has data files in " + file.file().format() + ", Weir rewrites Parquet only",
           "Rewrite them as Parquet with the engine that wrote them.");
-    }
-  }
-
-  private static void requireOwn(Table table, ContentFile<?> file) {
-    if (!TableFolder.holds(table.location(), file.location())) {
-      throw StrangeFile.of(table.name());
     }
   }
 

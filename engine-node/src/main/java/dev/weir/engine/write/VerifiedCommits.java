@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.query.QueryContext;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -56,6 +57,8 @@ final class VerifiedCommits implements TableOperations {
         CatalogCalls.call(
             "load the table " + name,
             () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
+    // A commit copies the entries of the current manifests when it merges them.
+    LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
     return new BaseTable(
         new VerifiedCommits(table.operations(), context), table.name(), NO_REPORTS);
   }

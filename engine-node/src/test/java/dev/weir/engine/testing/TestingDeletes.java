@@ -2,6 +2,7 @@ package dev.weir.engine.testing;
 
 import dev.weir.storage.PutCondition;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -17,10 +18,13 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileMetadata;
+import org.apache.iceberg.Metrics;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.deletes.BaseDVFileWriter;
+import org.apache.iceberg.types.Conversions;
+import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
 /** Deletes rows as engines do that leave the data files as they are. Not thread-safe. */
@@ -69,8 +73,8 @@ public final class TestingDeletes {
     table.newRowDelta().addDeletes(built(table, location, rows.size(), null)).commit();
   }
 
-  /** With a file of values, in the order of those columns. */
-  public void byValue(String name, List<Integer> columns, String rows) {
+  /** With a file of values, in the order of those columns, in a partition such as {@code a=1}. */
+  public void byValue(String name, List<Integer> columns, String rows, String... partition) {
     Table table = table(name);
     List<NestedField> fields = columns.stream().map(table.schema()::findField).toList();
     String names = fields.stream().map(NestedField::name).collect(Collectors.joining(", "));
@@ -81,11 +85,34 @@ public final class TestingDeletes {
             fields.stream()
                 .map(field -> field.name() + ": " + field.fieldId())
                 .collect(Collectors.joining(", ", "{", "}")));
-    table.newRowDelta().addDeletes(built(table, location, 1, columns)).commit();
+    FileMetadata.Builder builder = FileMetadata.deleteFileBuilder(table.spec());
+    if (partition.length > 0) {
+      builder.withPartitionPath(String.join("/", partition));
+    }
+    table.newRowDelta().addDeletes(built(builder, location, 1, columns)).commit();
+  }
+
+  /** With an equality delete of one BIGINT value that has bounds, as Flink writes it. */
+  public void byBoundedValue(String name, int column, long value) {
+    Table table = table(name);
+    String field = table.schema().findColumnName(column);
+    String location =
+        write(table, "SELECT " + value + "::BIGINT AS " + field, "{" + field + ": " + column + "}");
+    Map<Integer, ByteBuffer> bounds =
+        Map.of(column, Conversions.toByteBuffer(Types.LongType.get(), value));
+    Metrics metrics =
+        new Metrics(1L, null, Map.of(column, 1L), Map.of(column, 0L), null, bounds, bounds);
+    FileMetadata.Builder builder =
+        FileMetadata.deleteFileBuilder(table.spec()).withMetrics(metrics);
+    table.newRowDelta().addDeletes(built(builder, location, 1, List.of(column))).commit();
   }
 
   private DeleteFile built(Table table, String location, long rows, List<Integer> columns) {
-    FileMetadata.Builder builder = FileMetadata.deleteFileBuilder(table.spec());
+    return built(FileMetadata.deleteFileBuilder(table.spec()), location, rows, columns);
+  }
+
+  private DeleteFile built(
+      FileMetadata.Builder builder, String location, long rows, List<Integer> columns) {
     if (columns == null) {
       builder.ofPositionDeletes();
     } else {

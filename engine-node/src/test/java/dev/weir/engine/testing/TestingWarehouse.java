@@ -117,10 +117,16 @@ public final class TestingWarehouse implements AutoCloseable {
    * partitioned by.
    */
   public void addMigrated(String name, String sql, String column, String partition) {
+    addWithout(name, sql, column, partition, false);
+  }
+
+  /** Adds a file without the column that the table is partitioned by. */
+  public void addWithout(
+      String name, String sql, String column, String partition, boolean withIds) {
     Table table = meta.catalog().loadTable(id(name));
     List<NestedField> columns =
         table.schema().columns().stream().filter(field -> !field.name().equals(column)).toList();
-    table.newAppend().appendFile(write(table, sql, columns, List.of(partition), false)).commit();
+    table.newAppend().appendFile(write(table, sql, columns, List.of(partition), withIds)).commit();
   }
 
   private DataFile write(Table table, String sql, List<String> partition) {

@@ -11,6 +11,8 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.ManifestFiles;
+import org.apache.iceberg.ManifestWriter;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.io.CloseableIterable;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +69,8 @@ class StrangeFilesIT {
             "INSERT INTO mine VALUES (99, 'x'), (0, 'x')",
             "INSERT OR REPLACE INTO mine VALUES (1, 'x')",
             "UPDATE mine SET v = 'x'",
+            "OPTIMIZE TABLE mine",
+            "TRUNCATE mine",
             "DELETE FROM mine WHERE id = 1",
             "INSERT INTO secret SELECT id + 100, v FROM mine")) {
       Thrown.by(() -> db.run(sql)).has(ErrorCode.PERMISSION_DENIED).doesNotSay("hidden");
@@ -110,6 +114,25 @@ class StrangeFilesIT {
   @Test
   void shouldRefuseTheFileOfAnotherTable() throws Exception {
     append(fileOf("secret").location());
+    assertRefused();
+  }
+
+  @Test
+  void shouldListAForeignFileButNotReadAForeignManifest() throws Exception {
+    append(fileOf("secret").location());
+    assertThat(db.run("SHOW FILES FROM mine").rows()).hasSize(2);
+
+    Table secret = db.table("secret");
+    Table mine = db.table("mine");
+    ManifestWriter<DataFile> manifest =
+        ManifestFiles.write(
+            2, mine.spec(), mine.io().newOutputFile(secret.location() + "/metadata/m.avro"), null);
+    try (manifest) {
+      manifest.add(fileOf("secret"));
+    }
+    mine.newFastAppend().appendManifest(manifest.toManifestFile()).commit();
+
+    Thrown.by(() -> db.run("SHOW FILES FROM mine")).has(ErrorCode.PERMISSION_DENIED);
     assertRefused();
   }
 

@@ -84,8 +84,8 @@ public final class NamedFiles {
     try (CloseableIterable<String> paths =
         ManifestFiles.readPaths(manifest, io, table.specsById())) {
       paths.forEach(files::add);
-    } catch (NotFoundException missing) {
-      // The manifest is among the files, and is found to be missing there.
+    } catch (NotFoundException | IllegalArgumentException missingOrOutsideOfStore) {
+      // The manifest is among the files, and is found to be missing or foreign there.
       return;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

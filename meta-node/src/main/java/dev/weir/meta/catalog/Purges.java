@@ -6,6 +6,8 @@ import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.Keys;
 import dev.weir.meta.state.StateView;
+import dev.weir.storage.iceberg.GuardedFileIO;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -126,7 +128,7 @@ public final class Purges implements AutoCloseable {
       }
       throw unreadable;
     }
-    OwnFiles files = new OwnFiles(io, table.location());
+    GuardedFileIO files = new LocationGuard(location, table.location()).restrictDeletes(io);
     try {
       CatalogUtil.dropTableData(files, table);
     } catch (NotFoundException interrupted) {

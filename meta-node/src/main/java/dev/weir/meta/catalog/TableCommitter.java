@@ -2,6 +2,7 @@ package dev.weir.meta.catalog;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -170,8 +171,11 @@ public final class TableCommitter {
     for (int i = 0; i < planned.size(); i++) {
       context.metadata().put(committed.get(i));
       if (!planned.get(i).isNone()) {
+        // The metadata log of a registered table may reference the files of another table.
+        LocationGuard guard =
+            new LocationGuard(planned.get(i).name().toString(), committed.get(i).location());
         CatalogUtil.deleteRemovedMetadataFiles(
-            context.io(), planned.get(i).base(), committed.get(i));
+            guard.restrictDeletes(context.io()), planned.get(i).base(), committed.get(i));
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.storage.iceberg.LocationGuard;
 import org.apache.iceberg.BaseMetastoreTableOperations;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -20,6 +21,9 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
   private final CatalogContext context;
   private final TableIdentifier name;
   private @Nullable Versioned<RelationRecord> pointer;
+
+  /** Set during a commit, at whose end Iceberg deletes the files that left the metadata log. */
+  private @Nullable LocationGuard committing;
 
   WeirTableOperations(CatalogContext context, TableIdentifier name) {
     this.context = context;
@@ -64,6 +68,16 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
   }
 
   @Override
+  public void commit(@Nullable TableMetadata base, TableMetadata metadata) {
+    committing = new LocationGuard(tableName(), metadata.location());
+    try {
+      super.commit(base, metadata);
+    } finally {
+      committing = null;
+    }
+  }
+
+  @Override
   protected void doCommit(@Nullable TableMetadata base, TableMetadata metadata) {
     TableMetadata written = write(metadata);
     String location = written.metadataFileLocation();
@@ -90,6 +104,6 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
 
   @Override
   public FileIO io() {
-    return context.io();
+    return committing == null ? context.io() : committing.restrictDeletes(context.io());
   }
 }

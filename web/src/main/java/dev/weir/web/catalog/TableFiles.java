@@ -2,6 +2,7 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.web.api.FileEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +44,8 @@ final class TableFiles {
     // The greatest path on top, so that only the limit is ever held.
     PriorityQueue<DataFile> first = new PriorityQueue<>(BY_PATH.reversed());
     try (CloseableIterable<FileScanTask> tasks =
-        table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats().planFiles()) {
+        LocationGuard.listEntries(
+            table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats())) {
       for (FileScanTask task : tasks) {
         first.add(task.file());
         if (first.size() > limit) {

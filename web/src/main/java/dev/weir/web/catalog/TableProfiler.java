@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.web.catalog.TableProfile.ColumnProfile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,8 @@ final class TableProfiler {
         .filter(column -> column.type().isPrimitiveType())
         .forEach(column -> sums.put(column.fieldId(), new Sum(column)));
     try (CloseableIterable<FileScanTask> tasks =
-        table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats().planFiles()) {
+        LocationGuard.listEntries(
+            table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats())) {
       for (FileScanTask task : tasks) {
         sums.values().forEach(sum -> sum.add(task.file()));
       }

@@ -1,8 +1,11 @@
 package dev.weir.worker.upkeep;
 
+import dev.weir.storage.iceberg.LocationGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.StreamSupport;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
@@ -49,6 +52,17 @@ final class OldSnapshots {
       return 0;
     }
     return table.expireSnapshots().expireOlderThan(before(table, now)).apply().size();
+  }
+
+  /** Expires the old snapshots and deletes the table's own files that only they referenced. */
+  static void expire(Table table, Instant now) {
+    Queue<String> unreferenced = new ConcurrentLinkedQueue<>();
+    table
+        .expireSnapshots()
+        .expireOlderThan(before(table, now))
+        .deleteWith(unreferenced::add)
+        .commit();
+    LocationGuard.of(table).restrictDeletes(table.io()).deleteFiles(unreferenced);
   }
 
   private static List<Snapshot> snapshots(Table table) {

@@ -89,7 +89,7 @@ public final class UpkeepRunner implements JobHandler {
       Table table = catalog.get().loadTable(name);
       long old = OldSnapshots.count(table, now);
       if (old > 0) {
-        table.expireSnapshots().expireOlderThan(OldSnapshots.before(table, now)).commit();
+        OldSnapshots.expire(table, now);
       }
       return old;
     } catch (NoSuchTableException dropped) {

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.inmemory.InMemoryCatalog;
+import org.apache.iceberg.inmemory.InMemoryFileIO;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +64,39 @@ class OldSnapshotsTest {
 
     table.manageSnapshots().createBranch("test", table.history().get(1).snapshotId()).commit();
     assertThat(OldSnapshots.count(table, NEXT_MONTH)).isZero();
+  }
+
+  @Test
+  void shouldDeleteOnlyFilesInTheLocationOfTheTable() {
+    Table table = table(Map.of(TableProperties.MAX_SNAPSHOT_AGE_MS, "1"));
+    InMemoryFileIO io = (InMemoryFileIO) table.io();
+    String own = table.location() + "/data/own.parquet";
+    List<String> foreign =
+        List.of(table.location() + "2/data/a.parquet", table.location() + "/../u/data/b.parquet");
+    for (String path : List.of(own, foreign.get(0), foreign.get(1))) {
+      io.addFile(path, new byte[1]);
+      table
+          .newAppend()
+          .appendFile(
+              DataFiles.builder(table.spec())
+                  .withPath(path)
+                  .withFileSizeInBytes(1)
+                  .withRecordCount(1)
+                  .build())
+          .commit();
+    }
+    table.newDelete().deleteFromRowFilter(Expressions.alwaysTrue()).commit();
+    long deleted = table.currentSnapshot().timestampMillis();
+    while (System.currentTimeMillis() <= deleted) {
+      Thread.onSpinWait();
+    }
+    table.newAppend().commit();
+
+    OldSnapshots.expire(table, NEXT_MONTH);
+
+    assertThat(table.snapshots()).hasSize(1);
+    assertThat(io.fileExists(own)).isFalse();
+    assertThat(foreign).allMatch(io::fileExists);
   }
 
   @Test

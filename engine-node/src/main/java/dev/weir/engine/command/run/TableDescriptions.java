@@ -10,6 +10,7 @@ import dev.weir.engine.sql.SqlTypeNames;
 import dev.weir.engine.write.CatalogCalls;
 import dev.weir.engine.write.Catalogs;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -162,7 +163,8 @@ final class TableDescriptions {
     if (table.currentSnapshot() == null) {
       return answer.result();
     }
-    try (CloseableIterable<FileScanTask> files = table.newScan().includeColumnStats().planFiles()) {
+    try (CloseableIterable<FileScanTask> files =
+        LocationGuard.listEntries(table.newScan().includeColumnStats())) {
       for (FileScanTask task : files) {
         DataFile file = task.file();
         answer.add(

@@ -1,6 +1,5 @@
-package dev.weir.meta.catalog;
+package dev.weir.storage.iceberg;
 
-import dev.weir.storage.iceberg.TableFolder;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.iceberg.io.BulkDeletionFailureException;
@@ -10,32 +9,34 @@ import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.io.SupportsBulkOperations;
 
 /**
- * File access for the purge of one table: it reads anything of the store and deletes only what is
- * in the table's folder, since a snapshot may name any file. After a failure it deletes nothing
- * more, so that what names the files that are left stays. Thread-safe.
+ * File access for the cleanup of one table. It reads any file, because references decide which
+ * files are retained, and skips the deletion of files outside of the table's location. After a
+ * failure it deletes nothing more, so that the metadata of the remaining files stays. Thread-safe.
  */
-final class OwnFiles implements SupportsBulkOperations {
+public final class GuardedFileIO implements SupportsBulkOperations {
   private static final long serialVersionUID = 1L;
 
   private final FileIO io;
-  private final String folder;
+  private final LocationGuard guard;
   private volatile boolean failed;
 
-  /**
-   * @param folder location of the table
-   */
-  OwnFiles(FileIO io, String folder) {
+  GuardedFileIO(FileIO io, LocationGuard guard) {
     this.io = io;
-    this.folder = folder;
+    this.guard = guard;
   }
 
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return failed;
   }
 
   @Override
   public InputFile newInputFile(String path) {
     return io.newInputFile(path);
+  }
+
+  @Override
+  public InputFile newInputFile(String path, long length) {
+    return io.newInputFile(path, length);
   }
 
   @Override
@@ -52,7 +53,7 @@ final class OwnFiles implements SupportsBulkOperations {
   public void deleteFiles(Iterable<String> paths) throws BulkDeletionFailureException {
     List<String> own = new ArrayList<>();
     for (String path : paths) {
-      if (TableFolder.holds(folder, path)) {
+      if (guard.holds(path)) {
         own.add(path);
       }
     }
