@@ -40,6 +40,11 @@ public final class SqlTypes {
     return toIceberg(column, TypeParser.parse(engineType), ids, true);
   }
 
+  /** The structure of a type that DuckDB's DESCRIBE printed. */
+  public static ColumnType parse(String engineType) {
+    return TypeParser.parse(engineType);
+  }
+
   private static Type toIceberg(
       String column, ColumnType type, AtomicInteger ids, boolean lenient) {
     return switch (type) {

@@ -110,7 +110,9 @@ final class FileColumns {
         expressions.put(
             field.name(),
             new MappedSource.Column(
-                reader.value(column.getKey(), field.type()), column.getValue()));
+                reader.value(column.getKey(), field.type()),
+                column.getValue(),
+                reader.sent(column.getKey(), field.type())));
       }
     }
     if (generatedKey != null) {

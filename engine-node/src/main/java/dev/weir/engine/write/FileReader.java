@@ -72,6 +72,9 @@ interface FileReader {
     return SqlText.name(column);
   }
 
+  /** The value of a column before any conversion; null if the reader itself reports any loss. */
+  @Nullable String sent(String column, Type type);
+
   /** An expression that numbers the rows from 0. */
   default String rowNumber() {
     return "row_number() OVER () - 1";

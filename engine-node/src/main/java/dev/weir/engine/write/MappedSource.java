@@ -1,11 +1,14 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.command.CommandRunner.Progress;
 import dev.weir.engine.duck.FieldMapping;
+import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.sql.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +37,14 @@ class MappedSource implements RowSource {
    *
    * @param expression over the relation
    * @param engineType as DuckDB's DESCRIBE prints it
+   * @param sent expression for the value before any conversion; null if it is not checked for loss,
+   *     as the values of SQL statements are not
    */
-  record Column(String expression, String engineType) {}
+  record Column(String expression, String engineType, @Nullable String sent) {
+    Column(String expression, String engineType) {
+      this(expression, engineType, null);
+    }
+  }
 
   /**
    * @param relation text behind FROM
@@ -92,6 +101,20 @@ class MappedSource implements RowSource {
         .map(Types.NestedField::name)
         .filter(name -> !columns.containsKey(name))
         .toList();
+  }
+
+  @Override
+  public void checkLoss(TableLayout layout, QueryContext context, Progress progress)
+      throws SQLException, InterruptedException {
+    Map<String, String> sent = new HashMap<>();
+    columns.forEach(
+        (name, column) -> {
+          if (column.sent() != null) {
+            sent.put(name, column.sent());
+          }
+        });
+    String place = (line == null ? "'row ' || " : "'line ' || ") + "(" + place() + ")";
+    new LossCheck(connection, relation, place, sent).run(layout, context, progress);
   }
 
   @Override

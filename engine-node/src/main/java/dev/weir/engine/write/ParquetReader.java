@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.iceberg.types.Type;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 record ParquetReader(StatementRun run, DuckDBConnection connection, Path file)
     implements FileReader {
+  /** The row as the file has it: the alias of the scan, or a struct next to the cut columns. */
+  private static final String SENT = "weir_sent";
+
   /** Types with nanoseconds: what they become, and how. */
   private static final Map<String, Map.Entry<String, String>> CUT =
       Map.of(
@@ -57,8 +61,14 @@ record ParquetReader(StatementRun run, DuckDBConnection connection, Path file)
                 })
             .collect(Collectors.joining(", "));
     return cut.isEmpty()
-        ? relation()
-        : "(SELECT * REPLACE (" + cut + "), file_row_number FROM " + relation() + ")";
+        ? relation() + " AS " + SENT
+        : "(SELECT * REPLACE (%s), file_row_number, %s FROM %s AS %s)"
+            .formatted(cut, SENT, relation(), SENT);
+  }
+
+  @Override
+  public String sent(String column, Type type) {
+    return SENT + "." + SqlText.name(column);
   }
 
   // The row's place in the file is known to every thread: numbering does not serialise the scan.

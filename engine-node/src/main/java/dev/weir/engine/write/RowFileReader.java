@@ -135,6 +135,11 @@ final class RowFileReader implements FileReader {
   }
 
   @Override
+  public @Nullable String sent(String column, Type type) {
+    return type.isPrimitiveType() ? null : value(column, ValueLoss.withTextLeaves(type));
+  }
+
+  @Override
   public String rowNumber() {
     return ROW;
   }

@@ -1,6 +1,8 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.command.CommandRunner.Progress;
+import dev.weir.engine.query.QueryContext;
 import java.sql.SQLException;
 import java.util.List;
 import org.duckdb.DuckDBConnection;
@@ -20,6 +22,10 @@ interface RowSource extends AutoCloseable {
 
   /** Columns of the table for which the source has no values. */
   List<String> omittedColumns(TableLayout layout);
+
+  /** Refuses or reports the values of a file that their columns change; see {@link LossCheck}. */
+  void checkLoss(TableLayout layout, QueryContext context, Progress progress)
+      throws SQLException, InterruptedException;
 
   /** Whether keys were made so that no two are the same. */
   boolean keyIsUnique();

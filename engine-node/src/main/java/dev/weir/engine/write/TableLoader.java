@@ -218,8 +218,17 @@ public final class TableLoader {
     } catch (IOException unknown) {
       return progress;
     }
-    return (rows, bytes, percent) ->
+    return new Progress() {
+      @Override
+      public void report(long rows, long bytes, double percent) {
         progress.report(rows, Math.round(size * Math.clamp(percent, 0, 100) / 100), percent);
+      }
+
+      @Override
+      public void warn(String warning) {
+        progress.warn(warning);
+      }
+    };
   }
 
   /** What stays the same while one file is loaded. */

@@ -149,6 +149,7 @@ final class TableWriter {
       files =
           DataFileWriter.write(
               run, source.connection(), source.query(layout), layout, work.newPath("files"));
+      source.checkLoss(layout, context, progress);
     } catch (SQLException failure) {
       throw source.explain(run, layout, failure);
     }

@@ -86,6 +86,7 @@ final class LoadCommand implements Callable<Integer> {
         Progress.bytes(bytes),
         seconds);
     tell(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText());
+    Terminal.printWarnings(status);
   }
 
   /** What the server has to say about the file; nothing for most. */

@@ -1,0 +1,125 @@
+package dev.weir.engine.write;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Origin;
+import dev.weir.engine.command.CommandRunner.Progress;
+import dev.weir.engine.command.SqlTypes;
+import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.sql.SqlTypeNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.iceberg.types.Types;
+import org.duckdb.DuckDBConnection;
+
+/**
+ * Compares the values of a file or Arrow stream with their columns. A narrowed value is refused. A
+ * rounded value gives a warning, or is refused if the client cannot receive warnings.
+ *
+ * @param relation text behind FROM
+ * @param place an expression for the position of a row, such as {@code line 4}
+ * @param sent by column of the table, an expression for the value as it was sent
+ */
+record LossCheck(
+    DuckDBConnection connection, String relation, String place, Map<String, String> sent) {
+
+  private record Probe(Types.NestedField column, ValueLoss loss, String expression) {}
+
+  /**
+   * Reads only the columns whose types permit a loss.
+   *
+   * @throws WeirException VALUE_ERROR
+   */
+  void run(TableLayout layout, QueryContext context, Progress progress)
+      throws SQLException, InterruptedException {
+    StatementRun run = new StatementRun(context, (rows, bytes, percent) -> {});
+    List<Probe> probes = probes(run, layout);
+    if (probes.isEmpty()) {
+      return;
+    }
+    String counts =
+        probes.stream()
+            .map(probe -> "count(" + probe.expression() + ")")
+            .collect(Collectors.joining(", "));
+    long[] found =
+        run.query(
+            connection,
+            "SELECT " + counts + " FROM " + relation,
+            rows -> {
+              rows.next();
+              long[] values = new long[probes.size()];
+              for (int i = 0; i < values.length; i++) {
+                values[i] = rows.getLong(i + 1);
+              }
+              return values;
+            });
+    for (int i = 0; i < found.length; i++) {
+      if (found[i] > 0) {
+        report(probes.get(i), locate(run, probes.get(i)), found[i], context, progress);
+      }
+    }
+  }
+
+  private List<Probe> probes(StatementRun run, TableLayout layout)
+      throws SQLException, InterruptedException {
+    List<Probe> probes = new ArrayList<>();
+    if (sent.isEmpty()) {
+      return probes;
+    }
+    List<Types.NestedField> columns =
+        layout.schema().columns().stream().filter(field -> sent.containsKey(field.name())).toList();
+    String values =
+        columns.stream().map(field -> sent.get(field.name())).collect(Collectors.joining(", "));
+    List<Map.Entry<String, String>> types =
+        MappedSource.describe(run, connection, "SELECT " + values + " FROM " + relation);
+    for (ValueLoss loss : ValueLoss.values()) {
+      for (int i = 0; i < columns.size(); i++) {
+        Types.NestedField column = columns.get(i);
+        String expression =
+            loss.find(
+                "(" + sent.get(column.name()) + ")",
+                SqlTypes.parse(types.get(i).getValue()),
+                column.type());
+        if (expression != null) {
+          probes.add(new Probe(column, loss, expression));
+        }
+      }
+    }
+    return probes;
+  }
+
+  private String locate(StatementRun run, Probe probe) throws SQLException, InterruptedException {
+    return run.query(
+        connection,
+        "SELECT * FROM (SELECT %s AS p, %s AS v FROM %s) WHERE v IS NOT NULL LIMIT 1"
+            .formatted(place, probe.expression(), relation),
+        rows -> {
+          rows.next();
+          return "%s, column %s: '%s'"
+              .formatted(
+                  rows.getString(1),
+                  probe.column().name(),
+                  CastFailures.shortened(rows.getString(2)));
+        });
+  }
+
+  private static void report(
+      Probe probe, String value, long rows, QueryContext context, Progress progress) {
+    String type = SqlTypeNames.of(probe.column().type());
+    if (probe.loss() == ValueLoss.NARROWED || context.origin().kind() == Origin.Kind.FLIGHT_SQL) {
+      throw new WeirException(
+          ErrorCode.VALUE_ERROR,
+          value + " cannot be stored in " + type + " without loss",
+          "Nothing was loaded. Round or convert the values before sending them, or load them into a new table and copy them with INSERT … SELECT.");
+    }
+    progress.warn(
+        value
+            + " is rounded: the column is "
+            + type
+            + "."
+            + (rows > 1 ? " " + rows + " rows are affected." : ""));
+  }
+}

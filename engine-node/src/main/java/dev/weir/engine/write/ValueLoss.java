@@ -1,0 +1,234 @@
+package dev.weir.engine.write;
+
+import dev.weir.engine.command.ColumnType;
+import dev.weir.engine.command.SqlTypes;
+import dev.weir.engine.sql.SqlText;
+import dev.weir.engine.sql.SqlTypeNames;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes SQL expressions that find the part of a value that a cast to a column would change. Each
+ * expression is the text of the first such part, at any depth, or NULL. Pure.
+ */
+enum ValueLoss {
+  /** The column cannot represent the value: a fraction, a time of day or a field would be lost. */
+  NARROWED {
+    @Override
+    @Nullable String condition(String value, String source, Type target) {
+      String cast = tryCast(value, target);
+      boolean text = source.equals("VARCHAR");
+      return switch (target.typeId()) {
+        case INTEGER, LONG -> hasFraction(value, source, cast);
+        case DECIMAL ->
+            ((Types.DecimalType) target).scale() == 0 ? hasFraction(value, source, cast) : null;
+        case BOOLEAN -> isInteger(source) || isFractional(source) ? value + " NOT IN (0, 1)" : null;
+        case FLOAT, DOUBLE ->
+            text ? "isinf(%s) AND %s NOT ILIKE '%%inf%%'".formatted(cast, value) : null;
+        case DATE ->
+            text || source.startsWith("TIMESTAMP")
+                ? "TRY_CAST(%s AS TIMESTAMP) <> TRY_CAST(%s AS TIMESTAMP)".formatted(value, cast)
+                : null;
+        // A date, or an offset other than zero.
+        case TIME -> matches(value, "^\\s*\\d+-\\d+-\\d+|\\d[-+][0:]*[1-9]");
+        // The cast of text to a local timestamp drops its offset.
+        case TIMESTAMP, TIMESTAMP_NANO ->
+            text
+                ? "TRY_CAST(%s AS TIMESTAMPTZ) <> TRY_CAST(%s AS TIMESTAMPTZ)"
+                    .formatted(value, cast)
+                : null;
+        default -> null;
+      };
+    }
+  },
+
+  /** The value has more digits than the column. */
+  ROUNDED {
+    @Override
+    @Nullable String condition(String value, String source, Type target) {
+      boolean text = source.equals("VARCHAR");
+      return switch (target.typeId()) {
+        case DECIMAL ->
+            text || isFractional(source)
+                ? exceedsScale(value, ((Types.DecimalType) target).scale())
+                : null;
+        case FLOAT, DOUBLE -> exceedsFloat(value, source, target);
+        case DATE, TIME, TIMESTAMP, TIMESTAMP_NANO ->
+            text || source.endsWith("_NS") ? matches(value, "\\.\\d{6}\\d*[1-9]") : null;
+        default -> null;
+      };
+    }
+  };
+
+  /** Significant digits that identify every DOUBLE. */
+  private static final int DOUBLE_DIGITS = 17;
+
+  /** The condition for a scalar value; null if no value of the source type has this loss. */
+  abstract @Nullable String condition(String value, String source, Type target);
+
+  /** Returns null if no value of the source type has this loss. */
+  @Nullable String find(String value, ColumnType source, Type target) {
+    return find(value, source, target, 0);
+  }
+
+  private @Nullable String find(String value, ColumnType source, Type target, int depth) {
+    return switch (source) {
+      case ColumnType.Scalar scalar -> inScalar(value, scalar, target, depth);
+      case ColumnType.ListOf list when target.isListType() ->
+          inList(value, list.element(), target.asListType().elementType(), depth);
+      case ColumnType.MapOf map when target.isMapType() ->
+          first(
+              Stream.of(
+                  inList("map_keys(" + value + ")", map.key(), target.asMapType().keyType(), depth),
+                  inList(
+                      "map_values(" + value + ")",
+                      map.value(),
+                      target.asMapType().valueType(),
+                      depth)));
+      case ColumnType.StructOf struct when target.isStructType() ->
+          first(
+              struct.fields().stream()
+                  .map(field -> inField(value, field, target.asStructType(), depth)));
+      case ColumnType.StructOf struct when target.isMapType() ->
+          first(
+              struct.fields().stream()
+                  .map(
+                      field ->
+                          find(
+                              member(value, field),
+                              field.type(),
+                              target.asMapType().valueType(),
+                              depth)));
+      default -> null;
+    };
+  }
+
+  private @Nullable String inScalar(
+      String value, ColumnType.Scalar source, Type target, int depth) {
+    if (target.isNestedType()) {
+      String parsed = SqlTypeNames.of(withTextLeaves(target));
+      return source.name().equals("VARCHAR") || source.name().equals("JSON")
+          ? find("TRY_CAST(" + value + " AS " + parsed + ")", SqlTypes.parse(parsed), target, depth)
+          : null;
+    }
+    String type =
+        source.name().equals("DECIMAL")
+            ? "DECIMAL(" + source.arguments().getFirst() + "," + source.arguments().getLast() + ")"
+            : source.name();
+    String condition = type.equals(SqlTypeNames.of(target)) ? null : condition(value, type, target);
+    return condition == null ? null : "CASE WHEN " + condition + " THEN " + text(value) + " END";
+  }
+
+  private @Nullable String inList(String list, ColumnType source, Type target, int depth) {
+    String element = "weir_element_" + depth;
+    String loss = find(element, source, target, depth + 1);
+    return loss == null
+        ? null
+        : "list_any_value(list_transform(%s, lambda %s: %s))".formatted(list, element, loss);
+  }
+
+  private @Nullable String inField(
+      String struct, ColumnType.Field field, Types.StructType target, int depth) {
+    Types.NestedField to = target.caseInsensitiveField(field.name());
+    if (to != null) {
+      return find(member(struct, field), field.type(), to.type(), depth);
+    }
+    // The cast drops a field that the column lacks.
+    return this == NARROWED
+        ? "(" + SqlText.string(field.name() + ": ") + " || " + text(member(struct, field)) + ")"
+        : null;
+  }
+
+  /** The same structure with VARCHAR in place of each scalar but BLOB. */
+  static Type withTextLeaves(Type type) {
+    return switch (type.typeId()) {
+      case LIST -> Types.ListType.ofOptional(0, withTextLeaves(type.asListType().elementType()));
+      case MAP ->
+          Types.MapType.ofOptional(
+              0,
+              1,
+              withTextLeaves(type.asMapType().keyType()),
+              withTextLeaves(type.asMapType().valueType()));
+      case STRUCT ->
+          Types.StructType.of(
+              type.asStructType().fields().stream()
+                  .map(
+                      field ->
+                          Types.NestedField.optional(
+                              field.fieldId(), field.name(), withTextLeaves(field.type())))
+                  .toList());
+      case BINARY, FIXED -> type;
+      default -> Types.StringType.get();
+    };
+  }
+
+  private static @Nullable String hasFraction(String value, String source, String cast) {
+    if (source.equals("VARCHAR")) {
+      return "TRY_CAST(%s AS DECIMAL(38,18)) <> TRY_CAST(%s AS DECIMAL(38,18))"
+          .formatted(value, cast);
+    }
+    return isFractional(source) ? value + " <> trunc(" + value + ")" : null;
+  }
+
+  /** A floating-point number counts with the digits of its shortest text: 0.1 has one. */
+  private static String exceedsScale(String value, int scale) {
+    return ("length(rtrim(regexp_extract(%1$s, '\\.(\\d*)', 1), '0'))"
+            + " - coalesce(TRY_CAST(regexp_extract(%1$s, '[eE]([-+]?\\d+)', 1) AS BIGINT), 0) > %2$s"
+            + " AND TRY_CAST(%1$s AS DOUBLE) <> 0")
+        .formatted(text(value), scale);
+  }
+
+  /** A number is retained if it is stored exactly or reads back with the same digits. */
+  private static @Nullable String exceedsFloat(String value, String source, Type target) {
+    String cast = tryCast(value, target);
+    String integer = "TRY_CAST(%s AS HUGEINT) <> TRY_CAST(%s AS HUGEINT)".formatted(value, cast);
+    if (isInteger(source)) {
+      return integer;
+    }
+    if (source.startsWith("DECIMAL")) {
+      return "TRY_CAST(%s AS %s) IS DISTINCT FROM %s".formatted(text(cast), source, value);
+    }
+    if (target.typeId() == Type.TypeID.FLOAT
+        && (source.equals("DOUBLE") || source.equals("VARCHAR"))) {
+      return "TRY_CAST(%s AS DOUBLE) NOT IN (CAST(%s AS DOUBLE), CAST(%s AS DOUBLE))"
+          .formatted(value, cast, text(cast));
+    }
+    return source.equals("VARCHAR")
+        ? "CASE WHEN %s THEN %s ELSE length(trim(regexp_replace(%s, '[eE].*|\\D', '', 'g'), '0')) > %s END"
+            .formatted(matches(value, "^-?\\d+$"), integer, value, DOUBLE_DIGITS)
+        : null;
+  }
+
+  private static boolean isInteger(String type) {
+    return type.endsWith("INT") || type.endsWith("INTEGER");
+  }
+
+  private static boolean isFractional(String type) {
+    return type.equals("FLOAT") || type.equals("DOUBLE") || type.startsWith("DECIMAL");
+  }
+
+  private static @Nullable String first(Stream<@Nullable String> expressions) {
+    List<String> possible = expressions.filter(Objects::nonNull).toList();
+    return possible.isEmpty() ? null : "coalesce(" + String.join(", ", possible) + ")";
+  }
+
+  private static String member(String struct, ColumnType.Field field) {
+    return "struct_extract(" + struct + ", " + SqlText.string(field.name()) + ")";
+  }
+
+  private static String matches(String value, String pattern) {
+    return "regexp_matches(" + text(value) + ", " + SqlText.string(pattern) + ")";
+  }
+
+  private static String tryCast(String value, Type type) {
+    return "TRY_CAST(" + value + " AS " + SqlTypeNames.of(type) + ")";
+  }
+
+  private static String text(String value) {
+    return "CAST(" + value + " AS VARCHAR)";
+  }
+}
