@@ -124,8 +124,11 @@
     </subpackage>
     <subpackage name="input">
       <allow pkg="io.airlift.compress.zstd"/>
-      <allow pkg="org.dhatim.fastexcel.reader"/>
+      <allow pkg="(com.fasterxml.aalto|javax.xml.stream|org.apache.commons.compress)" regex="true"/>
       <allow pkg="org.mozilla.universalchardet"/>
+    </subpackage>
+    <subpackage name="upload">
+      <allow pkg="org.apache.commons.compress"/>
     </subpackage>
     <subpackage name="outside">
       <allow pkg="(org.postgresql|org.mariadb.jdbc|io.trino.jdbc)" regex="true"/>
@@ -182,6 +185,7 @@
     <allow pkg="dev.weir.(local|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
     <subpackage name="cli">
       <allow pkg="picocli"/>
+      <allow pkg="org.apache.commons.compress"/>
     </subpackage>
     <subpackage name="config">
       <allow pkg="(io.smallrye.config|io.quarkus.runtime.configuration|org.eclipse.microprofile.config)" regex="true"/>

@@ -96,7 +96,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
   const shown = [...reading, ...loading].map((field) => field.name);
   const failures = [preview.error, error].filter(Boolean).map((failure) => failureFrom(failure, shown));
   const notes = (found?.notes ?? []).filter(
-    (note) => note.option !== 'onError' || options.onError !== 'report',
+    (note) => !note.refuses || note.option !== 'onError' || options.onError !== 'report',
   );
   const fields = { given: options, found: found?.options ?? {}, notes, failures };
   const setOptions = (given: Choices['options']) => change({ options: given });

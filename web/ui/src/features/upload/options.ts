@@ -91,6 +91,20 @@ export const READING: FileOption[] = [
   },
   { name: 'comment', label: 'Remarks begin with', example: '#', formats: TEXT },
   { name: 'skip', label: 'Lines to leave out above', example: '2', formats: ROWS },
+  { name: 'headerLine', label: 'Header line', example: '3', formats: ROWS },
+  { name: 'skipAfterHeader', label: 'Rows to skip below the header', example: '1', formats: ROWS },
+  { name: 'skipFooter', label: 'Rows to skip at the end', example: '1', formats: ROWS },
+  {
+    name: 'totals',
+    label: 'Rows of totals',
+    choices: [
+      ['skip', 'leave out'],
+      ['keep', 'load as data'],
+    ],
+    formats: ROWS,
+  },
+  { name: 'nullValues', label: 'Several missing values', example: 'n/a,-' },
+  { name: 'timeZone', label: 'Time zone', example: 'Europe/Oslo' },
   {
     name: 'format',
     label: 'Format',

@@ -103,6 +103,8 @@ export interface Request {
 export function requestOf(preview: FilePreview | null, columns: PlannedColumn[], choices: Choices): Request {
   const { target } = choices;
   const options: Options = { ...preview?.options, ...choices.options };
+  // The header's line replaces the number of lines above it that the preview has found.
+  if (options.headerLine && !choices.options.skip) delete options.skip;
   if (!target.columns) delete options.onConflict;
   const renamed = columns.some(
     (column, at) => column.name !== (preview?.columns[at]?.tableColumn ?? column.from),

@@ -295,6 +295,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(135)
+  void shouldLoadSeveralFilesInOneCommit() throws Exception {
+    FileLoads.loadSeveralFiles(this);
+  }
+
+  @Test
   @Order(100)
   void shouldShowAFailingReportAndTheRowsOfATableInTheirStatus() throws Exception {
     target.apply(resource("failing-report.yaml"));

@@ -44,7 +44,18 @@ public enum FileOption {
       "What happens to a table that is there: it gets the rows, the file takes its place, or the"
           + " file is refused."),
   LOAD_ID("TEXT", "A name of this load: the table remembers it, and a second one adds nothing."),
-  SHA256("HEX", "The SHA-256 of the file: another content is refused.");
+  SHA256("HEX", "The SHA-256 of the file: another content is refused."),
+  NULL_VALUES("TEXT,…", "Several texts of missing values, separated by commas."),
+  HEADER_LINE("NUMBER", "The line of the header, from 1. The lines above it are left out."),
+  SKIP_AFTER_HEADER(
+      "NUMBER", "The number of rows below the header to leave out, such as a line of units."),
+  SKIP_FOOTER("NUMBER", "The number of rows at the end of each file to leave out."),
+  TOTALS(
+      "keep|skip",
+      "Loads or leaves out rows with a label such as Total."
+          + " When absent, they are loaded with a warning."),
+  TIME_ZONE(
+      "ZONE", "The time zone of timestamps without a UTC offset, as Europe/Oslo. Not for Parquet.");
 
   private final String values;
   private final String description;

@@ -45,12 +45,13 @@ public sealed interface DataCommand extends Command {
       int offset, List<String> key, List<Assignment> assignments, @Nullable SqlSlice where) {}
 
   /**
-   * COPY … FROM a file.
+   * COPY … FROM one or more files.
    *
    * @param columns empty: as the file names them
    * @param options names in lower case; a flag without a value is {@code true}
    */
-  record Copy(TableIdentifier table, List<String> columns, String file, Map<String, String> options)
+  record Copy(
+      TableIdentifier table, List<String> columns, List<String> files, Map<String, String> options)
       implements DataCommand {
     @Override
     public String kind() {

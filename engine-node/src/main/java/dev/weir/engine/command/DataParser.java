@@ -113,7 +113,10 @@ final class DataParser {
       throw copyTo(reader, reader.peek());
     }
     reader.expect("FROM");
-    String file = reader.string("the path of a file");
+    List<String> files = new ArrayList<>();
+    do {
+      files.add(reader.string("the path of a file"));
+    } while (reader.accept(','));
     Map<String, String> options = new LinkedHashMap<>();
     boolean with = reader.accept("WITH");
     if (reader.accept('(')) {
@@ -124,7 +127,7 @@ final class DataParser {
     } else if (with) {
       throw reader.unexpected("options in brackets");
     }
-    return new DataCommand.Copy(table, columns, file, options);
+    return new DataCommand.Copy(table, columns, List.copyOf(files), options);
   }
 
   private static RuntimeException copyTo(TokenReader reader, Token at) {

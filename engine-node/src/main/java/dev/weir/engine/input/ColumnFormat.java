@@ -2,7 +2,14 @@ package dev.weir.engine.input;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -16,10 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param decimal sign of its numbers
  * @param order of its dates
  * @param pattern of its dates and times when one was said; null: any usual one
+ * @param zone of timestamps without an offset, and of a TIMESTAMP column; null: UTC
  * @param base64 whether its bytes are written in Base64; otherwise as text
  */
 public record ColumnFormat(
-    String type, char decimal, DateOrder order, @Nullable DatePattern pattern, boolean base64) {
+    String type,
+    char decimal,
+    DateOrder order,
+    @Nullable DatePattern pattern,
+    @Nullable ZoneId zone,
+    boolean base64) {
   /** A whole number that is shorter fits every type of them. */
   private static final int SHORT_LENGTH = 10;
 
@@ -29,7 +42,7 @@ public record ColumnFormat(
       Set.of("nan", "inf", "-inf", "+inf", "infinity", "-infinity", "+infinity");
 
   /** The type without what is in brackets; lists have none of their own. */
-  private String family() {
+  String family() {
     int bracket = type.indexOf('(');
     return type.endsWith("]") ? "" : bracket < 0 ? type : type.substring(0, bracket);
   }
@@ -137,7 +150,7 @@ public record ColumnFormat(
     return number.precision() <= precision ? number.toPlainString() : null;
   }
 
-  private @Nullable Moment moment(String text) {
+  @Nullable Moment moment(String text) {
     return pattern == null ? Moment.parse(text, order) : pattern.parse(text);
   }
 
@@ -159,7 +172,9 @@ public record ColumnFormat(
   }
 
   private @Nullable String timestamp(String text) {
-    if (pattern == null && (IsoText.isTimestamp(text) || IsoText.isDate(text))) {
+    boolean instant = !type.equals("TIMESTAMP");
+    boolean local = zone == null || !instant;
+    if (local && pattern == null && (IsoText.isTimestamp(text) || IsoText.isDate(text))) {
       return text;
     }
     Moment moment = moment(text);
@@ -170,7 +185,23 @@ public record ColumnFormat(
       return null;
     }
     String time = moment.time() == null ? "00:00:00" : moment.time();
-    return iso(moment.date()) + " " + time + (moment.zone() == null ? "" : moment.zone());
+    if (moment.zone() == null ? local : instant) {
+      return iso(moment.date()) + " " + time + (moment.zone() == null ? "" : moment.zone());
+    }
+    try {
+      LocalDateTime written = moment.date().atTime(LocalTime.parse(time));
+      ZoneId ofColumn = zone == null ? ZoneOffset.UTC : zone;
+      return moment.zone() == null
+          ? convert(written, ofColumn, ZoneOffset.UTC) + "+00:00"
+          : convert(written, ZoneOffset.of(moment.zone()), ofColumn);
+    } catch (DateTimeException invalidOffset) {
+      return null;
+    }
+  }
+
+  private static String convert(LocalDateTime time, ZoneId from, ZoneId to) {
+    ZonedDateTime converted = time.atZone(from).withZoneSameInstant(to);
+    return iso(converted.toLocalDate()) + " " + DateTimeFormatter.ISO_LOCAL_TIME.format(converted);
   }
 
   private static @Nullable String special(String text) {

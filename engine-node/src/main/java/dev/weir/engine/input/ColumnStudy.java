@@ -2,7 +2,11 @@ package dev.weir.engine.input;
 
 import java.math.BigInteger;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +18,16 @@ final class ColumnStudy {
   private static final Reading[] READINGS = Reading.values();
 
   private static final int MISFITS_SHARE = 50;
+
+  /** Distinct values of no type that a column may repeat without ceasing to be typed. */
+  private static final int WORDS_MAX = 5;
+
+  private static final int PLACEHOLDER_LENGTH_MAX = 30;
+
+  /** Common spellings of a missing value, in lower case. */
+  static final Set<String> NULL_MARKERS =
+      Set.of(
+          "n/a", "na", "n.a.", "#n/a", "null", "none", "nil", "-", "--", "–", "—", "?", ".", "\\n");
 
   private static final int LONG_DIGITS = 18;
   private static final int DECIMAL_DIGITS = 38;
@@ -31,6 +45,17 @@ final class ColumnStudy {
     boolean isNumber() {
       return this == POINT || this == COMMA;
     }
+  }
+
+  /** How the file stores a value. */
+  enum Stored {
+    /** As text that may stand for any type. */
+    UNTYPED,
+    NUMBER,
+    /** As a JSON string, which is text even if it looks like a number. */
+    STRING,
+    /** As a JSON boolean, array or object. */
+    JSON
   }
 
   /** A value and its line. */
@@ -55,7 +80,14 @@ final class ColumnStudy {
   /** All that is left but for the decimal sign; null: several readings are. */
   private @Nullable Reading settled;
 
+  /** The first distinct values that fit no reading. They are not counted as misfits of one. */
+  private final Map<String, Place> words = new LinkedHashMap<>();
+
+  private long wordCount;
   private long count;
+  private @Nullable Place first;
+  private @Nullable Place quotedNumber;
+  private boolean hasStoredNumbers;
   private boolean isNested;
   private boolean isBase64 = true;
   private boolean isLong = true;
@@ -64,11 +96,10 @@ final class ColumnStudy {
   private boolean hasDate;
   private boolean hasTime;
   private boolean hasZone;
-  private boolean lacksZone;
+  private @Nullable Place withoutOffset;
+  private @Nullable Place withOffset;
   private boolean lacksDate;
   private @Nullable Place code;
-  private int fractionDigits;
-  private @Nullable Place longestFraction;
   private @Nullable Place twoNumbers;
   private @Nullable Place twoDays;
 
@@ -87,23 +118,25 @@ final class ColumnStudy {
 
   /**
    * @param value without blanks around it, not empty
-   * @param isText whether the file says that it is text, though it may look like a number
-   * @param isTyped whether the file says what each value is
    */
-  void add(long line, String value, boolean isText, boolean isTyped) {
-    count++;
-    isNested |= isTyped && !isText && (value.charAt(0) == '{' || value.charAt(0) == '[');
+  void add(long line, String value, Stored stored) {
+    if (count++ == 0) {
+      first = new Place(line, value);
+    }
+    hasStoredNumbers |= stored == Stored.NUMBER;
+    isNested |= stored == Stored.JSON && (value.charAt(0) == '{' || value.charAt(0) == '[');
     isBase64 = isBase64 && ColumnFormat.isBase64(value);
     if (open.isEmpty()) {
       return;
     }
-    if (isText && open.containsKey(Reading.POINT)) {
-      open.remove(Reading.POINT);
-      open.remove(Reading.COMMA);
-      open.remove(Reading.TRUTH);
-      settled = null;
+    if (stored == Stored.STRING && quotedNumber == null && isNumberOrTruth(value)) {
+      quotedNumber = new Place(line, value);
     }
     if (settled != null && isUsual(settled, value)) {
+      return;
+    }
+    if (words.containsKey(value)) {
+      wordCount++;
       return;
     }
     if (ColumnFormat.isSpecialNumber(value)) {
@@ -119,17 +152,25 @@ final class ColumnStudy {
         note(reading, reading == Reading.YMD, line, value);
       }
       hasDate = true;
-      lacksZone = true;
+      withoutOffset = withoutOffset == null ? new Place(line, value) : withoutOffset;
       hasTime |= !date;
       return;
     }
     boolean plain = IsoText.isWhole(value);
     String point = plain ? value : number(value, '.', Reading.POINT);
-    String comma = plain ? value : number(value, ',', Reading.COMMA);
+    boolean hasPoint = stored == Stored.NUMBER && value.indexOf('.') >= 0;
+    String comma = plain ? value : hasPoint ? null : number(value, ',', Reading.COMMA);
     Moment dmy = plain ? null : moment(value, DateOrder.DMY, Reading.DMY);
     Moment mdy = plain ? null : moment(value, DateOrder.MDY, Reading.MDY);
     Moment ymd = plain ? null : moment(value, DateOrder.YMD, Reading.YMD);
     Moment said = plain || pattern == null ? null : pattern.parse(value);
+    Moment any = said != null ? said : ymd != null ? ymd : dmy != null ? dmy : mdy;
+    boolean word = point == null && comma == null && any == null && !isTruth(value);
+    if (word && words.size() < WORDS_MAX && value.length() <= PLACEHOLDER_LENGTH_MAX) {
+      words.put(value, new Place(line, value));
+      wordCount++;
+      return;
+    }
     note(Reading.POINT, point != null, line, value);
     note(Reading.COMMA, comma != null, line, value);
     note(Reading.DMY, dmy != null, line, value);
@@ -143,9 +184,8 @@ final class ColumnStudy {
     if (twoDays == null && dmy != null && mdy != null && !dmy.equals(mdy)) {
       twoDays = new Place(line, value);
     }
-    Moment any = said != null ? said : ymd != null ? ymd : dmy != null ? dmy : mdy;
     if (any != null) {
-      look(any);
+      look(line, value, any);
     }
   }
 
@@ -154,7 +194,22 @@ final class ColumnStudy {
     if (reading.isNumber()) {
       return IsoText.isWhole(value);
     }
-    return reading == Reading.YMD && (hasTime ? IsoText.isTimestamp(value) : IsoText.isDate(value));
+    return reading == Reading.YMD
+        && withoutOffset != null
+        && (hasTime ? IsoText.isTimestamp(value) : IsoText.isDate(value));
+  }
+
+  private static boolean isNumberOrTruth(String value) {
+    return NumberText.plain(value, '.') != null
+        || NumberText.plain(value, ',') != null
+        || isTruth(value);
+  }
+
+  /** Whether the value may stand for a missing value: a short text without digits, or an error. */
+  static boolean isPlaceholder(String value) {
+    return value.length() <= PLACEHOLDER_LENGTH_MAX
+        && value.indexOf(',') < 0
+        && (value.startsWith("#") || value.chars().noneMatch(Character::isDigit));
   }
 
   private @Nullable String number(String value, char decimal, Reading reading) {
@@ -186,11 +241,6 @@ final class ColumnStudy {
       isLong &= whole.bitLength() < Long.SIZE;
       isDecimal &= whole.abs().toString().length() <= DECIMAL_DIGITS;
     }
-    int digits = number == null ? 0 : fractionDigits(number);
-    if (digits > fractionDigits) {
-      fractionDigits = digits;
-      longestFraction = new Place(line, value);
-    }
     if (code == null && NumberText.isCode(value)) {
       code = new Place(line, value);
     }
@@ -199,26 +249,20 @@ final class ColumnStudy {
     }
   }
 
-  /** Digits behind the point, without zeros at the end. */
-  private static int fractionDigits(String plain) {
-    int point = plain.indexOf('.');
-    int end = plain.length();
-    while (point >= 0 && end > point + 1 && plain.charAt(end - 1) == '0') {
-      end--;
-    }
-    return point < 0 ? 0 : end - point - 1;
-  }
-
   private static boolean isFraction(String plain) {
     return plain.indexOf('.') >= 0 || plain.indexOf('e') >= 0 || plain.indexOf('E') >= 0;
   }
 
-  private void look(Moment moment) {
+  private void look(long line, String value, Moment moment) {
     hasDate |= moment.date() != null;
     lacksDate |= moment.date() == null;
     hasTime |= moment.time() != null;
     hasZone |= moment.zone() != null;
-    lacksZone |= moment.zone() == null;
+    if (moment.zone() == null) {
+      withoutOffset = withoutOffset == null ? new Place(line, value) : withoutOffset;
+    } else if (withOffset == null && !moment.zone().endsWith("00:00")) {
+      withOffset = new Place(line, value);
+    }
   }
 
   private static boolean isTruth(String value) {
@@ -241,19 +285,49 @@ final class ColumnStudy {
 
   /** Whether every value fits. */
   boolean fits(Reading reading) {
-    return count > 0 && open.containsKey(reading) && open.get(reading).count == 0;
+    return count > 0 && misfits(reading) == 0;
   }
 
   /** The first value that does not fit; null when all do, or too many do not. */
   @Nullable Place misfit(Reading reading) {
     Misfits misfits = open.get(reading);
-    return misfits == null ? null : misfits.first;
+    if (misfits == null) {
+      return null;
+    }
+    Place word = firstWord();
+    return word == null || (misfits.first != null && misfits.first.line() < word.line())
+        ? misfits.first
+        : word;
   }
 
   /** How many values do not fit; the greatest number when too many do not. */
   long misfits(Reading reading) {
     Misfits misfits = open.get(reading);
-    return misfits == null ? Long.MAX_VALUE : misfits.count;
+    return misfits == null ? Long.MAX_VALUE : misfits.count + wordCount;
+  }
+
+  /** Whether so few values do not fit that their rows are probably faulty. */
+  boolean hasFewMisfits(Reading reading) {
+    long misfits = misfits(reading);
+    return misfits <= MISFITS_FEW + count / MISFITS_SHARE && misfits * 2 < count;
+  }
+
+  /** Whether every value that does not fit may stand for a missing value. */
+  boolean hasOnlyPlaceholders(Reading reading) {
+    return misfits(reading) == wordCount && words().size() == words.size();
+  }
+
+  /** The first distinct values that may stand for a missing value. */
+  List<String> words() {
+    return words.keySet().stream().filter(ColumnStudy::isPlaceholder).toList();
+  }
+
+  @Nullable Place firstWord() {
+    return words.values().stream().findFirst().orElse(null);
+  }
+
+  @Nullable Place first() {
+    return first;
   }
 
   /** What most of the values are: the reading with the fewest misfits; null: nothing but text. */
@@ -261,16 +335,45 @@ final class ColumnStudy {
     Reading best = null;
     for (Map.Entry<Reading, Misfits> each : open.entrySet()) {
       boolean better = best == null || each.getValue().count < open.get(best).count;
-      if (better && each.getValue().count * 2 < count && allowed.apply(each.getKey())) {
+      if (better && isPrevalent(each.getKey()) && allowed.apply(each.getKey())) {
         best = each.getKey();
       }
     }
     return best;
   }
 
-  /** The number with the most digits behind the point, when there are more than {@code scale}. */
-  @Nullable Place beyond(int scale) {
-    return fractionDigits > scale ? longestFraction : null;
+  /** Whether the reading fits most values, apart from the common spellings of a missing value. */
+  private boolean isPrevalent(Reading reading) {
+    long misfits = misfits(reading);
+    boolean markers =
+        words.keySet().stream()
+            .allMatch(word -> NULL_MARKERS.contains(word.toLowerCase(Locale.ROOT)));
+    return markers
+        ? (misfits - wordCount) * 2 < count - wordCount
+        : misfits * 2 < count || (misfits * 2 == count && hasOnlyPlaceholders(reading));
+  }
+
+  /** A JSON string that looks like a number or a boolean. */
+  @Nullable Place quotedNumber() {
+    return quotedNumber;
+  }
+
+  boolean hasStoredNumbers() {
+    return hasStoredNumbers;
+  }
+
+  /** Whether any timestamp has an offset, including that of UTC. */
+  boolean hasZone() {
+    return hasZone;
+  }
+
+  /** A timestamp with an offset other than that of UTC. */
+  @Nullable Place withOffset() {
+    return withOffset;
+  }
+
+  @Nullable Place withoutOffset() {
+    return withoutOffset;
   }
 
   /** A number with zeros in front, which only text keeps. */
@@ -288,8 +391,12 @@ final class ColumnStudy {
     return twoDays;
   }
 
-  /** The SQL type for values of that reading in a new table. */
-  String typeOf(Reading reading) {
+  /**
+   * The SQL type for values of that reading in a new table.
+   *
+   * @param zoned whether the time zone of timestamps without an offset is known
+   */
+  String typeOf(Reading reading, boolean zoned) {
     if (reading == Reading.TRUTH) {
       return "BOOLEAN";
     }
@@ -300,11 +407,11 @@ final class ColumnStudy {
       return isLong ? "BIGINT" : isDecimal ? "DECIMAL(38,0)" : "VARCHAR";
     }
     if (!hasDate) {
-      return "TIME";
+      return hasZone ? "VARCHAR" : "TIME";
     }
     if (lacksDate) {
       return "VARCHAR";
     }
-    return !hasTime ? "DATE" : hasZone && !lacksZone ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
+    return !hasTime ? "DATE" : hasZone || zoned ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
   }
 }

@@ -2,6 +2,8 @@ package dev.weir.engine.input;
 
 import dev.weir.engine.input.ColumnStudy.Reading;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,19 @@ record Evidence(@Nullable Character decimal, @Nullable DateOrder order) {
         dmy == mdy ? null : dmy ? DateOrder.DMY : DateOrder.MDY);
   }
 
+  /** The evidence of several files, as far as none contradicts another. */
+  static Evidence agreed(Collection<Evidence> files) {
+    List<Character> decimals =
+        files.stream().map(Evidence::decimal).filter(Objects::nonNull).distinct().toList();
+    List<DateOrder> orders =
+        files.stream().map(Evidence::order).filter(Objects::nonNull).distinct().toList();
+    return new Evidence(
+        decimals.size() == 1 ? decimals.getFirst() : null,
+        orders.size() == 1 ? orders.getFirst() : null);
+  }
+
   private static boolean isOnly(ColumnStudy column, Reading one, Reading other) {
-    return column.fits(one) && !column.fits(other);
+    // A number that a workbook stores as one has a point however its text cells are written.
+    return column.fits(one) && !column.fits(other) && !column.hasStoredNumbers();
   }
 }

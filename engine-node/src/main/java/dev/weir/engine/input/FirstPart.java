@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The whole lines of a file of text of which only the beginning is there. Stateless. */
+/**
+ * The complete lines or objects of a file of text of which only the beginning is there. Stateless.
+ */
 public final class FirstPart {
   private static final int BYTES_MAX = 16 << 20;
 
@@ -23,8 +25,12 @@ public final class FirstPart {
     }
   }
 
-  /** Copies them to {@code to}, not compressed. */
-  public static void copy(Path file, Path to) throws IOException {
+  /**
+   * Copies the file to {@code to}, not compressed, up to the last {@code terminator}.
+   *
+   * @param terminator an ASCII character, so that the copy does not end inside a character
+   */
+  public static void copy(Path file, Path to, char terminator) throws IOException {
     byte[] buffer = new byte[1 << 16];
     long end = 0;
     long copied = 0;
@@ -37,7 +43,7 @@ public final class FirstPart {
         }
         out.write(buffer, 0, read);
         for (int i = 0; i < read; i++) {
-          if (buffer[i] == '\n') {
+          if (buffer[i] == terminator) {
             end = copied + i + 1;
           }
         }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileOption;
@@ -24,34 +26,70 @@ import java.util.Set;
  * Objects of JSON as rows: an array of them, or one after the other.
  *
  * @param columns of each key, by its place
+ * @param count of the complete objects
  */
-record JsonObjects(TextSource source, Map<String, Integer> columns) implements RowOrigin {
-  static final JsonFactory JSON =
-      JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+record JsonObjects(
+    TextSource source, Map<String, Integer> columns, long count, FileOption.Tool tool)
+    implements RowOrigin {
+  /** Far more than a table may have columns. */
+  private static final int KEYS_MAX = 20_000;
 
-  /** Looks at the keys of every object: one may have a key that no other has. */
-  static JsonObjects of(Path file, TextOptions options) throws IOException {
+  /** Accepts NaN and Infinity, which Python writes, and the liberties of hand-edited files. */
+  static final JsonFactory JSON =
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+          .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+          .build();
+
+  /**
+   * Looks at the keys of every object: one may have a key that no other has.
+   *
+   * @param partial whether the file may end anywhere; the objects before that point are its rows
+   */
+  static JsonObjects of(Path file, TextOptions options, boolean partial) throws IOException {
     TextSource source = TextSource.of(file, options.encoding());
     Map<String, String> all = new LinkedHashMap<>();
     Set<String> together = new HashSet<>();
+    long count = 0;
     try (JsonParser parser = JSON.createParser(source.reader())) {
-      while (nextObject(parser)) {
-        Set<String> ofRow = new HashSet<>();
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-          String key = parser.currentName();
-          String plain = key.toLowerCase(Locale.ROOT);
-          all.putIfAbsent(key, plain);
-          if (!ofRow.add(plain)) {
-            together.add(plain);
-          }
-          parser.nextToken();
-          parser.skipChildren();
+      try {
+        for (; nextObject(parser); count++) {
+          readKeys(parser, all, together);
+        }
+      } catch (JsonProcessingException failure) {
+        if (!partial || count == 0 || !(failure instanceof JsonEOFException)) {
+          throw JsonSyntaxError.of(failure, parser);
         }
       }
     } catch (IOException failure) {
-      throw unreadable(source, failure);
+      throw source.unreadable(failure);
     }
-    return new JsonObjects(source, columns(all, together));
+    return new JsonObjects(source, columns(all, together), count, options.tool());
+  }
+
+  private static void readKeys(JsonParser parser, Map<String, String> all, Set<String> together)
+      throws IOException {
+    Set<String> ofRow = new HashSet<>();
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      String key = parser.currentName();
+      String plain = key.toLowerCase(Locale.ROOT);
+      all.putIfAbsent(key, plain);
+      if (!ofRow.add(plain)) {
+        together.add(plain);
+      }
+      if (all.size() > KEYS_MAX) {
+        throw new WeirException(
+            ErrorCode.TOO_MANY_COLUMNS,
+            Notes.place(parser.currentTokenLocation().getLineNr(), "")
+                + "the objects have more than %d different keys".formatted(KEYS_MAX),
+            "Nothing was loaded. Each key becomes a column; write one object for each row.");
+      }
+      parser.nextToken();
+      parser.skipChildren();
+    }
   }
 
   /**
@@ -82,7 +120,9 @@ record JsonObjects(TextSource source, Map<String, Integer> columns) implements R
     if (token != null && token != JsonToken.START_OBJECT) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "line " + parser.currentTokenLocation().getLineNr() + ": there is no object but " + token,
+          Notes.place(parser.currentTokenLocation().getLineNr(), "")
+              + Notes.quoted(parser.getText())
+              + " is not an object",
           "Nothing was loaded. Every row is an object: {\"id\": 1}.");
     }
     return token != null;
@@ -101,12 +141,12 @@ record JsonObjects(TextSource source, Map<String, Integer> columns) implements R
 
   @Override
   public Rows open(long linesAbove, int width) throws IOException {
-    return new JsonRows(source, columns, width);
+    return new JsonRows(source, columns, width, count);
   }
 
   /** The heading that a text would have. */
   @Override
-  public List<SampleRow> sample() {
+  public List<SampleRow> sample(long linesAbove) {
     return columns.isEmpty() ? List.of() : List.of(new SampleRow(1, names()));
   }
 
@@ -122,7 +162,7 @@ record JsonObjects(TextSource source, Map<String, Integer> columns) implements R
 
   @Override
   public List<FileNote> notes() {
-    return List.of();
+    return source.notes(tool);
   }
 
   @Override
@@ -132,20 +172,8 @@ record JsonObjects(TextSource source, Map<String, Integer> columns) implements R
 
   @Override
   public WeirException unreadable(IOException failure) {
-    return unreadable(source, failure);
-  }
-
-  private static WeirException unreadable(TextSource source, IOException failure) {
-    if (failure instanceof JsonProcessingException json) {
-      return new WeirException(
-          ErrorCode.BAD_INPUT_FILE,
-          "line "
-              + (json.getLocation() == null ? 1 : json.getLocation().getLineNr())
-              + ": "
-              + json.getOriginalMessage(),
-          "Nothing was loaded. Is it JSON, and whole?",
-          failure);
-    }
-    return source.unreadable(failure);
+    return failure instanceof JsonProcessingException json
+        ? JsonSyntaxError.of(json, null)
+        : source.unreadable(failure);
   }
 }

@@ -16,27 +16,34 @@ final class JsonRows implements Rows {
   private final Map<String, Integer> columns;
   private final @Nullable String[] values;
   private final boolean[] texts;
+  private final boolean[] numbers;
+  private long remaining;
   private long line;
 
-  JsonRows(TextSource source, Map<String, Integer> columns, int width) throws IOException {
+  JsonRows(TextSource source, Map<String, Integer> columns, int width, long count)
+      throws IOException {
     this.parser = JsonObjects.JSON.createParser(source.reader());
     this.columns = columns;
     this.values = new String[width];
     this.texts = new boolean[width];
+    this.numbers = new boolean[width];
+    this.remaining = count;
   }
 
   @Override
   public boolean next() throws IOException {
-    if (!JsonObjects.nextObject(parser)) {
+    if (remaining-- <= 0 || !JsonObjects.nextObject(parser)) {
       return false;
     }
     line = parser.currentTokenLocation().getLineNr();
     Arrays.fill(values, null);
     Arrays.fill(texts, false);
+    Arrays.fill(numbers, false);
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       int column = Objects.requireNonNull(columns.get(parser.currentName()));
       JsonToken token = parser.nextToken();
       texts[column] = token == JsonToken.VALUE_STRING;
+      numbers[column] = token.isNumeric();
       values[column] =
           switch (token) {
             case VALUE_NULL -> null;
@@ -50,7 +57,17 @@ final class JsonRows implements Rows {
   private String nested() throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = JsonObjects.JSON.createGenerator(text)) {
-      out.copyCurrentStructure(parser);
+      int depth = 0;
+      do {
+        JsonToken token = parser.currentToken();
+        depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+        if (token.isNumeric()) {
+          // As written: a copy through a double would round it, and quote NaN.
+          out.writeNumber(parser.getText());
+        } else {
+          out.copyCurrentEvent(parser);
+        }
+      } while (depth > 0 && parser.nextToken() != null);
     }
     return text.toString();
   }
@@ -78,6 +95,11 @@ final class JsonRows implements Rows {
   @Override
   public boolean isQuoted(int index) {
     return texts[index];
+  }
+
+  @Override
+  public boolean isNumber(int index) {
+    return numbers[index];
   }
 
   @Override

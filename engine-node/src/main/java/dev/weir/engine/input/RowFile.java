@@ -4,11 +4,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
-import java.io.BufferedWriter;
+import dev.weir.engine.input.RowConverter.Fault;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,33 +14,38 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of delimited text. How it is written is found out once, from all of it; then it is copied
- * in one plain form, which the SQL engine reads without any guess. Not thread-safe.
+ * A file of delimited text, a sheet or a file of JSON. How it is written is found out once, from
+ * all of it; then it is copied in one plain form, which the SQL engine reads without any guess. Not
+ * thread-safe.
  */
 public final class RowFile {
   private static final int ROW_SHOWN_MAX = 1_000;
-  private static final int SHOWN_MAX = 60;
 
-  /** Told in a preview. */
-  private static final int NOTES_MAX = 20;
+  /** Unreadable rows that a preview lists. */
+  private static final int FAULTS_MAX = 20;
+
+  /** A malformed row with more rows below it is not the start of a footer. */
+  private static final int FOOTER_ROWS_MAX = 5;
 
   private final RowOrigin origin;
   private final TextOptions options;
   private final Heading heading;
   private final Faults faults;
-  private @Nullable List<ColumnStudy> studies;
-  private String last = "";
-  private long lastLine;
-
-  /** A line above the heading that might be data; 0: there is none. */
-  private long titleLine;
-
-  private List<FileNote> notes = new ArrayList<>();
+  private @Nullable FileStudy study;
+  private List<RowFile> siblings = List.of();
+  private List<FileNote> formatNotes = List.of();
+  private List<FileNote> rowNotes = List.of();
+  private long copiedRows;
 
   private RowFile(RowOrigin origin, TextOptions options, Heading heading, Faults faults) {
+    if (heading.names().isEmpty()) {
+      throw new WeirException(ErrorCode.BAD_INPUT_FILE, "the file is empty", "Nothing was loaded.");
+    }
     this.origin = origin;
     this.options = options;
     this.heading = heading;
@@ -83,46 +86,37 @@ public final class RowFile {
     }
   }
 
-  private static List<String> requireSome(List<String> names) {
-    if (names.isEmpty()) {
-      throw new WeirException(ErrorCode.BAD_INPUT_FILE, "the file is empty", "Nothing was loaded.");
-    }
-    return names;
-  }
-
   /** Looks at the start of a sheet of a workbook; as {@link #open}. */
   public static RowFile openWorkbook(
       Path file, TextOptions options, Set<String> known, Faults faults) {
     try {
-      Workbook book = Workbook.of(file, options.sheet(), options.tool());
-      return of(book, options, known, faults);
+      return of(Workbook.of(file, options), options, known, faults);
     } catch (IOException failure) {
       throw Workbook.damaged(failure);
     }
   }
 
-  /** Looks at the keys of a file of JSON; as {@link #open}. */
-  public static RowFile openJson(Path file, TextOptions options, Faults faults) {
+  /**
+   * Looks at the keys of a file of JSON; as {@link #open}.
+   *
+   * @param partial whether this is only the first part of a file, which may end inside an object
+   */
+  public static RowFile openJson(Path file, TextOptions options, Faults faults, boolean partial) {
     try {
-      JsonObjects objects = JsonObjects.of(file, options);
-      return new RowFile(objects, options, new Heading(0, 0, requireSome(objects.names())), faults);
+      JsonObjects objects = JsonObjects.of(file, options, partial);
+      return new RowFile(objects, options, new Heading(0, 0, objects.names(), List.of()), faults);
     } catch (IOException failure) {
       throw Unreadable.because(failure, null);
     }
   }
 
-  private static RowFile of(RowOrigin origin, TextOptions options, Set<String> known, Faults faults)
-      throws IOException {
-    List<SampleRow> sample = origin.sample();
-    Heading heading = Heading.find(sample, known, options.header());
-    requireSome(heading.names());
-    RowFile file = new RowFile(origin, options, heading, faults);
-    sample.stream()
-        .filter(row -> row.line() < heading.firstLine() - 1 && row.filled() > 1)
-        .filter(row -> !row.isRemark(heading.names().size()))
-        .findFirst()
-        .ifPresent(row -> file.titleLine = row.line());
-    return file;
+  private static RowFile of(
+      RowOrigin origin, TextOptions options, Set<String> known, Faults faults) {
+    try {
+      return new RowFile(origin, options, HeaderSearch.find(origin, known, options), faults);
+    } catch (IOException failure) {
+      throw origin.unreadable(failure);
+    }
   }
 
   /** Names of the sheets of a workbook; empty for a text. */
@@ -142,13 +136,38 @@ public final class RowFile {
 
   /** Whether there is more than the names of columns. */
   public boolean hasRows() {
-    var unused = study();
-    return lastLine > 0;
+    return study().rowCount() > 0;
   }
 
   /** Whether a column has lists or objects of JSON. */
   public boolean isNested(int column) {
-    return study().get(column).isNested();
+    return study().columns().get(column).isNested();
+  }
+
+  /** Whether a column has any value, without which its type is unknown. */
+  public boolean hasValues(int column) {
+    return study().columns().get(column).count() > 0;
+  }
+
+  /** The SQL type that the values of a column have. */
+  public String inferType(int column) {
+    return choice(List.of()).inferType(study().columns().get(column));
+  }
+
+  /**
+   * A warning that a column of this file makes the column of the load text.
+   *
+   * @param otherType the type of the column in the file {@code otherFile}
+   * @return null if the values are codes with leading zeros, or {@link #notes} has a warning
+   */
+  public @Nullable FileNote explainText(int column, String otherType, String otherFile) {
+    return choice(List.of())
+        .explainText(names().get(column), study().columns().get(column), otherType, otherFile);
+  }
+
+  /** Lets the other files of the load settle the decimal signs and date orders left open here. */
+  public void consult(List<RowFile> files) {
+    siblings = files;
   }
 
   /** What was said or found out, so that the same can be said the next time. */
@@ -167,7 +186,14 @@ public final class RowFile {
 
   /** What the sender should know, as far as it was found out by now. */
   public List<FileNote> notes() {
-    return List.copyOf(notes);
+    List<FileNote> notes = new ArrayList<>(origin.notes());
+    notes.addAll(heading.notes());
+    if (study != null) {
+      notes.addAll(study.notes());
+    }
+    notes.addAll(formatNotes);
+    notes.addAll(rowNotes);
+    return notes;
   }
 
   /**
@@ -175,134 +201,80 @@ public final class RowFile {
    *
    * @param types SQL types of the table's columns in the order of the file's; null: the values
    *     decide
+   * @param inferred whether the types were inferred from the files of this load
    * @throws WeirException BAD_INPUT_FILE for the first row that cannot be understood, unless such
    *     rows are put aside
    */
-  public List<ColumnFormat> formats(List<@Nullable String> types) {
-    List<ColumnStudy> columns = study();
-    FormatChoice choice =
-        new FormatChoice(
-            options, Evidence.of(columns), origin.delimiter(), faults == Faults.PUT_ASIDE);
+  public List<ColumnFormat> formats(List<@Nullable String> types, boolean inferred) {
+    List<ColumnStudy> columns = study().columns();
+    FormatChoice choice = choice(siblings);
     List<ColumnFormat> formats = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
-      formats.add(choice.of(names().get(i), columns.get(i), types.get(i)));
+      formats.add(choice.of(names().get(i), columns.get(i), types.get(i), inferred));
     }
-    List<FileNote> all = new ArrayList<>(aboutText());
-    all.addAll(choice.notes());
-    notes = all;
+    formatNotes = choice.notes();
     return formats;
   }
 
-  private List<FileNote> aboutText() {
-    List<FileNote> notes = new ArrayList<>(origin.notes());
-    if (titleLine > 0) {
-      notes.add(
-          new FileNote(
-              "Line " + titleLine + " is above the names of the columns, and no row.",
-              FileOption.HEADER.name(FileOption.Tool.REST),
-              false));
-    }
-    if (!origin.isTyped()
-        && FormatChoice.TOTAL.matcher(last).matches()
-        && faults != Faults.PUT_ASIDE) {
-      notes.add(
-          new FileNote(
-              "The last line, "
-                  + lastLine
-                  + ", looks like a row of totals. It is a row like the others.",
-              null,
-              false));
-    }
-    return notes;
+  private FormatChoice choice(List<RowFile> others) {
+    // Files with another delimiter come from another program, and prove nothing about this file.
+    Evidence ofLoad =
+        Evidence.agreed(
+            others.stream()
+                .filter(other -> other.origin.delimiter().equals(origin.delimiter()))
+                .map(other -> other.study().evidence())
+                .toList());
+    return new FormatChoice(options, study(), ofLoad, origin.delimiter());
   }
 
-  private List<ColumnStudy> study() {
-    if (studies != null) {
-      return studies;
-    }
-    List<ColumnStudy> columns = new ArrayList<>();
-    names().forEach(name -> columns.add(new ColumnStudy(options.pattern())));
-    boolean typed = origin.isTyped();
-    try (Rows rows = rows()) {
-      while (next(rows)) {
-        String fault = fault(rows);
-        if (fault != null) {
-          refuse(rows, "", fault);
-          continue;
-        }
-        last = rows.value(0);
-        lastLine = rows.line();
-        for (int i = 0; i < columns.size(); i++) {
-          String value = rows.value(i).strip();
-          if (!value.isEmpty() && !value.equals(options.missing())) {
-            columns.get(i).add(rows.line(), value, typed && rows.isQuoted(i), typed);
-          }
-        }
-      }
-    } catch (IOException failure) {
-      throw origin.unreadable(failure);
-    }
-    studies = columns;
-    return columns;
-  }
-
-  private Rows rows() throws IOException {
-    Rows rows = origin.open(heading.isThere() ? heading.line() - 1 : 0, names().size());
-    if (heading.isThere()) {
-      rows.next();
-    }
-    return rows;
-  }
-
-  /** Goes to the next row of data: not blank, above the data, or a line that is drawn. */
-  private boolean next(Rows rows) throws IOException {
-    while (rows.next()) {
-      if (rows.isBlank() || rows.line() < heading.firstLine()) {
-        continue;
-      }
-      boolean odd = rows.size() != names().size() || rows.line() == heading.firstLine();
-      if (!odd || rows.isQuoted(0) || !SampleRow.of(rows).isRule()) {
-        return true;
+  private FileStudy study() {
+    if (study == null) {
+      try {
+        study = FileStudy.of(origin, heading, options, this::refuse);
+      } catch (IOException failure) {
+        throw origin.unreadable(failure);
       }
     }
-    return false;
+    return study;
   }
 
-  private @Nullable String fault(Rows rows) {
-    if (rows.fault() != null) {
-      return rows.fault();
-    }
-    int expected = names().size();
-    int size = rows.size();
-    while (size > expected && rows.isMissing(size - 1)) {
-      size--;
-    }
-    String found = size == 1 ? "there is 1 value" : "there are " + size + " values";
-    return size == expected ? null : found + " for " + expected + " columns";
+  private DataRows rows() throws IOException {
+    return new DataRows(origin, heading, options, study().end());
   }
 
-  private void refuse(Rows rows, String column, String reason) {
+  private void refuse(DataRows rows, Fault fault, @Nullable String nullOption) throws IOException {
     if (faults == Faults.REFUSE) {
+      String message = Notes.place(rows.row().line(), fault.column()) + fault.reason();
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          place(rows.line(), column) + reason,
-          "Nothing was loaded. Mend the line, or load the others with "
+          message,
+          "Nothing was loaded. Correct the line, or load the others with "
               + FileOption.ON_ERROR.with("report", options.tool())
               + "."
-              + aboutRemarks(rows));
+              + advice(rows, nullOption));
     }
   }
 
-  private String aboutRemarks(Rows rows) {
-    return rows.value(0).startsWith("#") && options.comment() == null
-        ? " Lines with remarks are left out with "
-            + FileOption.COMMENT.with("#", options.tool())
-            + "."
-        : "";
-  }
-
-  private static String place(long line, String column) {
-    return "line " + line + (column.isEmpty() ? "" : ", column " + column) + ": ";
+  /** A more specific option than leaving out unreadable rows. Consumes the rows. */
+  private String advice(DataRows rows, @Nullable String nullOption) throws IOException {
+    FileOption.Tool tool = options.tool();
+    DoubtfulRows.Doubt doubt = study == null ? null : study.doubts().find(rows.row().line());
+    if (doubt != null) {
+      return " It looks like " + doubt.kind() + ". " + doubt.advice(tool);
+    }
+    if (nullOption != null) {
+      return " If the value stands for NULL, specify " + nullOption + ".";
+    }
+    if (rows.row().value(0).startsWith("#") && options.comment() == null) {
+      return " Comment lines are left out with " + FileOption.COMMENT.with("#", tool) + ".";
+    }
+    boolean isShort = rows.row().size() < names().size() && rows.row().fault() == null;
+    long footer = isShort ? rows.countRemaining(FOOTER_ROWS_MAX) + 1 : Long.MAX_VALUE;
+    return footer > FOOTER_ROWS_MAX
+        ? ""
+        : " If a footer begins here, leave it out with "
+            + FileOption.SKIP_FOOTER.with(Long.toString(options.skipFooter() + footer), tool)
+            + ".";
   }
 
   /**
@@ -311,35 +283,49 @@ public final class RowFile {
    * @param types as for {@link #formats}
    */
   public List<List<@Nullable String>> preview(List<@Nullable String> types, int rowsMax) {
-    List<ColumnFormat> formats = formats(types);
+    RowConverter converter = new RowConverter(names(), formats(types, false), options);
     List<List<@Nullable String>> first = new ArrayList<>();
-    List<FileNote> told = new ArrayList<>(notes);
-    try (Rows rows = rows()) {
-      while (next(rows) && told.size() < NOTES_MAX) {
-        List<@Nullable String> values = new ArrayList<>();
-        String fault = fault(rows);
-        String column = "";
-        for (int i = 0; i < formats.size() && fault == null; i++) {
-          String value = present(rows, i, formats.get(i));
-          String read = value == null ? null : formats.get(i).read(value);
-          values.add(read);
-          if (value != null && read == null) {
-            fault = misfit(value, formats.get(i));
-            column = names().get(i);
-          }
-        }
+    List<FileNote> notes = new ArrayList<>();
+    try (DataRows rows = rows()) {
+      while (notes.size() < FAULTS_MAX && rows.next()) {
+        Fault fault = converter.convert(rows);
         if (fault != null) {
-          String option = FileOption.ON_ERROR.name(FileOption.Tool.REST);
-          told.add(new FileNote(place(rows.line(), column) + fault, option, true));
+          String place = Notes.place(rows.row().line(), fault.column());
+          notes.add(Notes.refusal(place + fault.reason(), FileOption.ON_ERROR));
+          if (options.rejectRows()) {
+            study().doubts().reject(rows.row().line());
+          }
         } else if (first.size() < rowsMax) {
-          first.add(values);
+          first.add(new ArrayList<>(converter.values()));
         }
       }
     } catch (IOException failure) {
       throw origin.unreadable(failure);
     }
-    notes = told;
+    notes.addAll(converter.losses());
+    rowNotes = notes;
     return first;
+  }
+
+  /**
+   * Writes the columns with lists and objects as one JSON object for each row, from which their
+   * types are inferred. A key is {@code c} and the index of its column.
+   */
+  public void copyNested(Path to) throws IOException {
+    int[] nested = IntStream.range(0, names().size()).filter(this::isNested).toArray();
+    try (Writer out = Files.newBufferedWriter(to);
+        DataRows rows = rows()) {
+      while (rows.next()) {
+        StringJoiner object = new StringJoiner(",", "{", "}\n");
+        for (int i : nested) {
+          String value = rows.bare(i);
+          boolean missing = value.isEmpty() || options.missing().contains(value);
+          String json = rows.row().isQuoted(i) ? "\"text\"" : value;
+          object.add("\"c" + i + "\":" + (missing ? "null" : json));
+        }
+        out.write(object.toString());
+      }
+    }
   }
 
   /**
@@ -351,82 +337,44 @@ public final class RowFile {
    *     are put aside
    */
   public int copy(List<ColumnFormat> formats, Path to, Rejects rejects) throws IOException {
-    for (FileNote note : notes) {
+    for (FileNote note : formatNotes) {
       if (note.refuses()) {
         throw new WeirException(ErrorCode.BAD_INPUT_FILE, note.message(), "Nothing was loaded.");
       }
     }
-    try (Writer out =
-            new BufferedWriter(
-                new OutputStreamWriter(Files.newOutputStream(to), StandardCharsets.UTF_8),
-                1 << 16);
-        Rows rows = rows()) {
-      return copy(formats, rows, out, rejects);
-    }
-  }
-
-  private int copy(List<ColumnFormat> formats, Rows rows, Writer out, Rejects rejects)
-      throws IOException {
-    long number = 0;
-    int longest = 0;
+    RowConverter converter = new RowConverter(names(), formats, options);
     StringBuilder text = new StringBuilder();
-    while (next(rows)) {
-      text.setLength(0);
-      text.append(number).append(',').append(rows.line());
-      String fault = fault(rows);
-      String column = "";
-      for (int i = 0; i < formats.size() && fault == null; i++) {
-        fault = append(rows, i, formats.get(i), text);
-        column = fault == null ? "" : names().get(i);
+    int longest = 0;
+    copiedRows = 0;
+    try (Writer out = Files.newBufferedWriter(to);
+        DataRows rows = rows()) {
+      while (rows.next()) {
+        long line = rows.row().line();
+        Fault fault = converter.convert(rows);
+        if (fault != null) {
+          refuse(rows, fault, converter.advice(rows, fault));
+          rejects.add(line, fault.column(), fault.reason(), rows.row().row(ROW_SHOWN_MAX));
+          study().doubts().reject(line);
+          continue;
+        }
+        text.setLength(0);
+        text.append(copiedRows++).append(',').append(line);
+        for (String value : converter.values()) {
+          text.append(',');
+          if (value != null) {
+            text.append('"').append(value.replace("\"", "\"\"")).append('"');
+          }
+        }
+        out.append(text).append('\n');
+        longest = Math.max(longest, text.length());
       }
-      if (fault != null) {
-        refuse(rows, column, fault);
-        rejects.add(rows.line(), column, fault, rows.row(ROW_SHOWN_MAX));
-        continue;
-      }
-      out.append(text).append('\n');
-      longest = Math.max(longest, text.length());
-      number++;
     }
+    rowNotes = converter.losses();
     return longest;
   }
 
-  /** Adds a value; answers why it cannot be read, or null. */
-  private @Nullable String append(Rows rows, int index, ColumnFormat format, StringBuilder text) {
-    text.append(',');
-    String value = present(rows, index, format);
-    if (value == null) {
-      return null;
-    }
-    String read = format.read(value);
-    if (read == null) {
-      return misfit(value, format);
-    }
-    text.append('"');
-    if (read.indexOf('"') < 0) {
-      text.append(read);
-    } else {
-      text.append(read.replace("\"", "\"\""));
-    }
-    text.append('"');
-    return null;
-  }
-
-  /** The value, without blanks around it unless it is text; null when it is missing. */
-  private @Nullable String present(Rows rows, int index, ColumnFormat format) {
-    if (rows.isMissing(index)) {
-      return null;
-    }
-    String value = rows.value(index);
-    String bare = value.strip();
-    if (bare.equals(options.missing()) || bare.isEmpty() && !format.keepsEmpty()) {
-      return null;
-    }
-    return format.isText() ? value : bare;
-  }
-
-  private static String misfit(String value, ColumnFormat format) {
-    String shown = value.length() > SHOWN_MAX ? value.substring(0, SHOWN_MAX) + "…" : value;
-    return "'" + shown + "' is no " + format.type();
+  /** The number of rows that {@link #copy} has written. */
+  public long copiedRows() {
+    return copiedRows;
   }
 }

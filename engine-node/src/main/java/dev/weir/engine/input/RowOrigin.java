@@ -18,8 +18,8 @@ interface RowOrigin {
    */
   Rows open(long linesAbove, int width) throws IOException;
 
-  /** The first rows that are not blank, at most 1,000. */
-  List<SampleRow> sample() throws IOException;
+  /** The first rows that are not blank, at most 1,000; {@code linesAbove} as for {@link #open}. */
+  List<SampleRow> sample(long linesAbove) throws IOException;
 
   /** Whether values have types and columns have names of their own, as in JSON. */
   default boolean isTyped() {

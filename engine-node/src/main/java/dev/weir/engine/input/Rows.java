@@ -30,6 +30,11 @@ interface Rows extends Closeable {
   /** Whether the value was in quotes. */
   boolean isQuoted(int index);
 
+  /** Whether the file stores the value as a number, which always has a decimal point. */
+  default boolean isNumber(int index) {
+    return false;
+  }
+
   /** Whether there is nothing, not even quotes. */
   boolean isMissing(int index);
 

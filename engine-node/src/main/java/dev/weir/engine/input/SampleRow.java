@@ -2,6 +2,7 @@ package dev.weir.engine.input;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -51,7 +52,10 @@ record SampleRow(long line, List<String> values) {
   /** Whether it is a remark, as many programs write them above the data. */
   boolean isRemark(int width) {
     String first = values.getFirst();
+    // "# of orders" is a name: there the sign stands for "number".
+    boolean name = size() == width && first.toLowerCase(Locale.ROOT).startsWith("# of ");
     return first.startsWith("#")
+        && !name
         && (size() != width || first.startsWith("# ") || first.startsWith("##"));
   }
 }

@@ -2,140 +2,170 @@ package dev.weir.engine.input;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
-import org.dhatim.fastexcel.reader.Cell;
-import org.dhatim.fastexcel.reader.CellType;
-import org.dhatim.fastexcel.reader.ExcelReaderException;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.Row;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of a sheet. Numbers and dates are as ISO 8601 and programs write them. */
 final class SheetRows implements Rows {
-  private static final long DAY_NANOS = 86_400_000_000_000L;
-  private static final long MILLI_NANOS = 1_000_000L;
+  /** The columns A to XFD. */
+  private static final int COLUMNS_MAX = 16_384;
 
-  /** Spreadsheets have a 29 February 1900, which never was: before it days count from one later. */
-  private static final int FIRST_RIGHT_DAY = 61;
+  private static final int LETTERS = 26;
 
-  private final ReadableWorkbook book;
-  private final Stream<Row> stream;
-  private final Iterator<Row> rows;
+  /** Beyond the exponents of a double. */
+  private static final int SCALE_MAX = 1_000;
+
+  private final WorkbookArchive archive;
+  private final List<String> strings;
+  private final List<CellFormat> formats;
+  private final XmlPart xml;
   private final long linesAbove;
   private final int width;
+  private final Consumer<String> uncalculated;
+  private final List<String> values = new ArrayList<>();
+  private final BitSet numbers = new BitSet();
   private long line;
-  private List<String> values = List.of();
 
-  SheetRows(ReadableWorkbook book, Stream<Row> stream, long linesAbove, int width) {
-    this.book = book;
-    this.stream = stream;
-    this.rows = stream.iterator();
+  /**
+   * @param archive closed with this
+   * @param uncalculated receives the position of each formula without a stored result
+   */
+  SheetRows(
+      WorkbookArchive archive,
+      String path,
+      long linesAbove,
+      int width,
+      Consumer<String> uncalculated)
+      throws IOException {
+    this.archive = archive;
+    this.strings = archive.readSharedStrings();
+    this.formats = archive.readFormats();
+    this.xml = archive.part(path);
     this.linesAbove = linesAbove;
     this.width = width;
+    this.uncalculated = uncalculated;
   }
 
   @Override
   public boolean next() throws IOException {
     try {
-      while (rows.hasNext()) {
-        Row row = rows.next();
-        if (row.getRowNum() > linesAbove) {
-          line = row.getRowNum();
-          values = read(row);
-          return true;
+      while (xml.nextElement()) {
+        if (xml.is("row")) {
+          readRow();
+          if (line > linesAbove) {
+            return true;
+          }
         }
       }
       return false;
-    } catch (ExcelReaderException failure) {
-      throw new IOException(failure.getMessage(), failure);
+    } catch (NumberFormatException | IndexOutOfBoundsException malformed) {
+      throw new IOException("line " + line + " is malformed", malformed);
     }
   }
 
-  private List<String> read(Row row) {
-    List<String> read = new ArrayList<>();
-    int filled = 0;
-    for (int i = 0; i < row.getCellCount(); i++) {
-      Cell cell = row.getCell(i);
-      read.add(cell == null ? "" : text(cell));
-      filled = read.getLast().isBlank() ? filled : i + 1;
+  private void readRow() throws IOException {
+    String number = xml.attribute("r");
+    line = number == null ? line + 1 : Long.parseLong(number);
+    values.clear();
+    numbers.clear();
+    int column = -1;
+    while (xml.nextIn("row")) {
+      if (xml.is("c")) {
+        String reference = xml.attribute("r");
+        column = reference == null ? column + 1 : columnOf(reference);
+        if (column >= COLUMNS_MAX) {
+          throw new IOException("line " + line + " has more than " + COLUMNS_MAX + " columns");
+        }
+        String value = readCell(column);
+        if (!value.isEmpty()) {
+          pad(column + 1);
+          values.set(column, value);
+        }
+      }
     }
-    while (read.size() > Math.max(filled, width)) {
-      read.removeLast();
+    while (values.size() > width && values.getLast().isBlank()) {
+      values.removeLast();
     }
-    while (read.size() < width) {
-      read.add("");
-    }
-    return read;
+    pad(width);
   }
 
-  /** What the cell shows; of a formula the value that was stored with it. */
-  private String text(Cell cell) {
-    Object value = cell.getValue();
-    if (value == null) {
+  private void pad(int size) {
+    while (values.size() < size) {
+      values.add("");
+    }
+  }
+
+  /** The index from 0 of a reference such as {@code AB12}. */
+  private static int columnOf(String reference) {
+    int column = 0;
+    for (int i = 0; i < reference.length() && column <= COLUMNS_MAX; i++) {
+      if (Character.isLetter(reference.charAt(i))) {
+        column = column * LETTERS + Character.toUpperCase(reference.charAt(i)) - 'A' + 1;
+      }
+    }
+    return column - 1;
+  }
+
+  /** The value of the cell; for a formula, the result that was stored with it. */
+  private String readCell(int column) throws IOException {
+    String type = xml.attribute("t", "n");
+    int style = Integer.parseInt(xml.attribute("s", "0"));
+    String reference = xml.attribute("r");
+    String stored = "";
+    String inline = null;
+    boolean formula = false;
+    while (xml.nextIn("c")) {
+      if (xml.is("v")) {
+        stored = xml.text();
+      } else if (xml.is("is")) {
+        inline = xml.richText();
+      } else {
+        formula |= xml.is("f");
+      }
+    }
+    if (inline != null) {
+      return inline;
+    }
+    if (stored.isEmpty()) {
+      if (formula && !type.equals("str")) {
+        uncalculated.accept("line " + line + (reference == null ? "" : ", cell " + reference));
+      }
       return "";
     }
-    boolean counted = cell.getType() == CellType.NUMBER || cell.getType() == CellType.FORMULA;
-    BigDecimal number = value instanceof BigDecimal exact ? exact : null;
-    if (number == null || !counted) {
-      return value.toString();
-    }
-    String format = dateFormat(cell.getDataFormatString());
-    return format == null ? plain(number) : moment(number, format);
+    CellFormat format = style < formats.size() ? formats.get(style) : CellFormat.NUMBER;
+    return switch (type) {
+      case "s" -> strings.get(Integer.parseInt(stored.strip()));
+      case "b" -> Boolean.toString(stored.equals("1") || stored.equalsIgnoreCase("true"));
+      case "d" -> isoDate(stored, format);
+      case "n" -> number(stored, format, column);
+      default -> XmlPart.unescape(stored);
+    };
   }
 
-  private static String plain(BigDecimal number) {
-    BigDecimal bare = number.stripTrailingZeros();
-    return Math.abs(bare.scale()) < 30 ? bare.toPlainString() : bare.toString();
+  private String number(String stored, CellFormat format, int column) {
+    BigDecimal number;
+    try {
+      number = new BigDecimal(stored.strip());
+    } catch (NumberFormatException notFinite) {
+      return stored;
+    }
+    if (Math.abs(number.scale()) > SCALE_MAX) {
+      return stored;
+    }
+    numbers.set(column, format.isNumber(number));
+    return format.render(number, archive.isDate1904());
   }
 
-  /** The letters of a format that shows dates or times; null for one of numbers. */
-  private static @Nullable String dateFormat(@Nullable String format) {
-    if (format == null || format.equalsIgnoreCase("general")) {
-      return null;
+  /** A cell of type {@code d}. Spreadsheets have no time zones, but some writers append a Z. */
+  private static String isoDate(String stored, CellFormat format) {
+    String text = stored.strip().replaceFirst("^T|Z$", "");
+    if (format == CellFormat.TIME) {
+      return text.replaceFirst("^(1899-12-3[01]|1904-01-01)T", "");
     }
-    String letters =
-        format
-            .replaceAll("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+\\])[^\\]]*\\]", "")
-            .toLowerCase(Locale.ROOT);
-    return letters.matches("(?s).*[ymdhs].*") ? letters : null;
-  }
-
-  private String moment(BigDecimal serial, String format) {
-    long days = serial.setScale(0, RoundingMode.FLOOR).longValue();
-    long nanos =
-        serial
-                .subtract(BigDecimal.valueOf(days))
-                .multiply(BigDecimal.valueOf(DAY_NANOS / MILLI_NANOS))
-                .setScale(0, RoundingMode.HALF_UP)
-                .longValue()
-            * MILLI_NANOS;
-    if (nanos == DAY_NANOS) {
-      nanos = 0;
-      days++;
-    }
-    String time = LocalTime.ofNanoOfDay(nanos).toString();
-    String clock = time.length() == "HH:MM".length() ? time + ":00" : time;
-    boolean hasDate = format.indexOf('y') >= 0 || format.indexOf('d') >= 0;
-    if (!hasDate && days == 0) {
-      return clock;
-    }
-    boolean hasTime = format.indexOf('h') >= 0 || format.indexOf('s') >= 0 || nanos != 0;
-    String date = date(days).toString();
-    return hasTime ? date + " " + clock : date;
-  }
-
-  private LocalDate date(long days) {
-    if (book.isDate1904()) {
-      return LocalDate.of(1904, 1, 1).plusDays(days);
-    }
-    return LocalDate.of(1899, 12, days < FIRST_RIGHT_DAY ? 31 : 30).plusDays(days);
+    return format == CellFormat.DATE_TIME ? text : text.replaceFirst("T00:00(:00(\\.0+)?)?$", "");
   }
 
   @Override
@@ -164,6 +194,11 @@ final class SheetRows implements Rows {
   }
 
   @Override
+  public boolean isNumber(int index) {
+    return numbers.get(index);
+  }
+
+  @Override
   public boolean isMissing(int index) {
     return values.get(index).isEmpty();
   }
@@ -181,10 +216,8 @@ final class SheetRows implements Rows {
 
   @Override
   public void close() throws IOException {
-    try {
-      stream.close();
-    } finally {
-      book.close();
+    try (archive) {
+      xml.close();
     }
   }
 }

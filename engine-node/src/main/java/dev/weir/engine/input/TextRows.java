@@ -17,10 +17,9 @@ import java.util.regex.Pattern;
 /**
  * Rows of delimited text.
  *
- * @param text first part of it
  * @param skip lines at the start that are left out
  */
-record TextRows(TextSource source, CsvSyntax syntax, String text, int skip, FileOption.Tool tool)
+record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool tool)
     implements RowOrigin {
   private static final int SAMPLE_ROWS = 1_000;
 
@@ -44,7 +43,6 @@ record TextRows(TextSource source, CsvSyntax syntax, String text, int skip, File
     return new TextRows(
         source,
         SyntaxFinder.find(text, said, named || options.delimiter() != null),
-        text,
         named ? 1 : options.skip(),
         options.tool());
   }
@@ -57,10 +55,10 @@ record TextRows(TextSource source, CsvSyntax syntax, String text, int skip, File
   }
 
   @Override
-  public List<SampleRow> sample() throws IOException {
+  public List<SampleRow> sample(long linesAbove) throws IOException {
     List<SampleRow> rows = new ArrayList<>();
-    try (CsvParser parser = new CsvParser(new StringReader(text), syntax)) {
-      parser.skipLines(skip);
+    try (CsvParser parser = new CsvParser(new StringReader(source.sample()), syntax)) {
+      parser.skipLines(Math.max(skip, linesAbove));
       while (rows.size() < SAMPLE_ROWS && parser.next()) {
         if (!parser.isBlank()) {
           rows.add(SampleRow.of(parser));
@@ -90,17 +88,7 @@ record TextRows(TextSource source, CsvSyntax syntax, String text, int skip, File
 
   @Override
   public List<FileNote> notes() {
-    return source.guessed()
-        ? List.of(
-            new FileNote(
-                "The file does not say its character set; it is read as "
-                    + source.charset().name()
-                    + ". If letters are wrong, say "
-                    + FileOption.ENCODING.with("…", tool)
-                    + ".",
-                FileOption.ENCODING.name(FileOption.Tool.REST),
-                false))
-        : List.of();
+    return source.notes(tool);
   }
 
   @Override

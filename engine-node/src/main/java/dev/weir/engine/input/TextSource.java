@@ -2,6 +2,8 @@ package dev.weir.engine.input;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +135,18 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     String sample = new String(text, 0, length);
     int end = Math.max(sample.lastIndexOf('\n'), sample.lastIndexOf('\r'));
     return length == text.length && end > 0 ? sample.substring(0, end + 1) : sample;
+  }
+
+  /** A warning if the character set is a guess. */
+  List<FileNote> notes(FileOption.Tool tool) {
+    if (!guessed) {
+      return List.of();
+    }
+    return List.of(
+        Notes.warning(
+            "The file is not UTF-8 and is read as %s. If characters are wrong, specify %s."
+                .formatted(charset.name(), FileOption.ENCODING.name(tool)),
+            FileOption.ENCODING));
   }
 
   /** What it means that the file could not be read. */

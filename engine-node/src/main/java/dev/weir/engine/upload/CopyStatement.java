@@ -25,8 +25,11 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
   /** Parameter that tells which tool sends the file. */
   static final String ORIGIN = "origin";
 
+  /** Parameter that marks the body as an archive of files. */
+  static final String ARCHIVE = "archive";
+
   private static final String COLUMNS = "columns";
-  private static final Set<String> NOT_OPTIONS = Set.of("format", "name", ORIGIN, COLUMNS);
+  private static final Set<String> NOT_OPTIONS = Set.of("format", "name", ORIGIN, COLUMNS, ARCHIVE);
 
   /**
    * @param table {@code namespace.table}
@@ -50,8 +53,14 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
 
   /** The statement for a file of that reference. */
   public String from(String reference) {
+    return from(List.of(reference));
+  }
+
+  /** The statement that loads the files of these references together. */
+  public String from(List<String> references) {
+    String files = String.join(", ", references.stream().map(CopyStatement::text).toList());
     String list = columns.isEmpty() ? "" : " (" + String.join(", ", columns) + ")";
-    String source = "COPY " + table + list + " FROM " + text(reference);
+    String source = "COPY " + table + list + " FROM " + files;
     return options.isEmpty() ? source : source + " (" + String.join(", ", options) + ")";
   }
 

@@ -40,18 +40,31 @@ public final class LocalUploads implements FileUploads {
   @Override
   public QueryStatus load(FileUpload sent, InputStream body) throws IOException {
     CopyStatement copy = CopyStatement.of(sent.table(), sent.format(), sent.options());
-    Upload upload = uploads.receive(sent.caller(), sent.fileName(), sent.bytes(), body);
+    List<Upload> files = receive(sent, body);
     try {
+      String sql = copy.from(files.stream().map(Upload::reference).toList());
       QueryHandle query =
-          gateway.submit(
-              QueryRequest.of(
-                  sent.caller(), copy.from(upload.reference()), Origin.of(originOf(sent))));
-      discardAtEnd(query, upload);
+          gateway.submit(QueryRequest.of(sent.caller(), sql, Origin.of(originOf(sent))));
+      discardAtEnd(query, files);
       return query.status();
     } catch (RuntimeException refused) {
-      uploads.discard(upload);
+      files.forEach(this::discard);
       throw refused;
     }
+  }
+
+  private List<Upload> receive(FileUpload sent, InputStream body) throws IOException {
+    List<String> archive = sent.options().getOrDefault(CopyStatement.ARCHIVE, List.of());
+    if (archive.isEmpty()) {
+      return List.of(uploads.receive(sent.caller(), sent.fileName(), sent.bytes(), body));
+    }
+    if (!archive.getLast().equals("tar")) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "archive cannot be " + archive.getLast(),
+          "Send several files as a tar archive, with archive=tar.");
+    }
+    return uploads.receiveTar(sent.caller(), body);
   }
 
   @Override
@@ -73,12 +86,12 @@ public final class LocalUploads implements FileUploads {
     return said.contains(Origin.Kind.CLI.name()) ? Origin.Kind.CLI : Origin.Kind.REST;
   }
 
-  private void discardAtEnd(QueryHandle query, Upload upload) {
+  private void discardAtEnd(QueryHandle query, List<Upload> files) {
     var unused =
         query.follow(
             status -> {
               if (status.state().isFinal()) {
-                discard(upload);
+                files.forEach(this::discard);
               }
             });
   }

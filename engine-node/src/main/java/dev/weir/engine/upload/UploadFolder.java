@@ -10,10 +10,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * Where sent files wait to be loaded. {@code COPY t FROM 'upload:ID'} reads one, and only its
@@ -29,6 +33,9 @@ public final class UploadFolder {
 
   /** Suggested space that uploads leave free. */
   public static final long DISK_RESERVE_BYTES = 512L << 20;
+
+  /** Files of one load. */
+  private static final int FILES_MAX = 1_000;
 
   private static final int BUFFER_BYTES = 1 << 20;
   private static final long SPACE_CHECK_BYTES = 64L << 20;
@@ -73,6 +80,53 @@ public final class UploadFolder {
       throws IOException {
     requireRoom(Math.max(0, expectedBytes));
     return keep(owner, fileName, file -> copy(body, file));
+  }
+
+  /**
+   * Receives each file of a tar archive; a body that breaks off leaves nothing.
+   *
+   * @throws WeirException as {@link #receive}; BAD_INPUT_FILE unless it is an archive with files
+   */
+  public List<Upload> receiveTar(Caller owner, InputStream body) throws IOException {
+    List<Upload> received = new ArrayList<>();
+    try {
+      TarArchiveInputStream tar = new TarArchiveInputStream(body, "UTF-8");
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        if (!entry.isDirectory()) {
+          requireFileCount(received.size() + 1);
+          received.add(receive(owner, entry.getName(), entry.getSize(), tar));
+        }
+      }
+      // The padding: a transfer that breaks off between two files fails here.
+      body.transferTo(OutputStream.nullOutputStream());
+      if (received.isEmpty()) {
+        throw new IOException("no file");
+      }
+      return received;
+    } catch (IOException | RuntimeException failure) {
+      for (Upload upload : received) {
+        discard(upload);
+      }
+      throw failure instanceof WeirException refused
+          ? refused
+          : new WeirException(
+              ErrorCode.BAD_INPUT_FILE,
+              "The body is not a complete tar archive with at least one file.",
+              "Nothing was loaded. Send an uncompressed archive: tar -cf - a.csv b.csv.",
+              failure);
+    }
+  }
+
+  /**
+   * @throws WeirException BAD_REQUEST if one load may not have so many files
+   */
+  public static void requireFileCount(int count) {
+    if (count > FILES_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "A load has at most " + FILES_MAX + " files.",
+          "Nothing was loaded. Split the files into several loads.");
+    }
   }
 
   /** Writes what was sent into a file that is not there yet. */

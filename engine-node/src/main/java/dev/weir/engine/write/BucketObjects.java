@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,21 +37,17 @@ final class BucketObjects {
     this.copies = copies;
   }
 
-  /** What is done with the file. */
-  @FunctionalInterface
-  interface Use {
-    WriteResult of(Path file, String fileName) throws InterruptedException;
-  }
-
   /**
-   * Has the object here while {@code use} runs.
+   * Makes the object available as a file.
    *
    * @param reference {@code bucket:KEY}, the key below the root of the store
+   * @param fetched receives the copy, if one is made; the caller discards it
    * @throws WeirException PERMISSION_DENIED, BAD_INPUT_FILE when there is no such object,
    *     DISK_FULL, DEADLINE_EXCEEDED, UNAVAILABLE when the store does not answer
    * @throws InterruptedException when the statement was cancelled
    */
-  WriteResult with(String reference, QueryContext context, Use use) throws InterruptedException {
+  Path open(String reference, QueryContext context, List<Upload> fetched)
+      throws InterruptedException {
     if (!context.caller().admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
@@ -63,14 +60,11 @@ final class BucketObjects {
       ObjectInfo object = find(key);
       Optional<Path> file = store.localPath(key);
       if (file.isPresent()) {
-        return use.of(file.get(), name);
+        return file.get();
       }
       Upload copy = fetch(object, name, context);
-      try {
-        return use.of(copy.file(), name);
-      } finally {
-        copies.discard(copy);
-      }
+      fetched.add(copy);
+      return copy.file();
     } catch (InterruptedIOException cancelled) {
       throw (InterruptedException) new InterruptedException(key).initCause(cancelled);
     } catch (IOException failure) {

@@ -28,7 +28,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -292,25 +291,15 @@ public final class DataStatements implements AutoCloseable {
   private WriteResult copy(DataCommand.Copy copy, QueryContext context, Progress progress)
       throws InterruptedException {
     LoadOptions options = LoadOptions.of(copy.options(), copy.columns(), toolOf(copy, context));
-    Optional<Upload> upload = uploads.find(copy.file(), context.caller());
-    if (upload.isPresent()) {
+    try (CopyFiles files = new CopyFiles(uploads, bucket, config.importFolders())) {
       return loader.load(
-          context, copy.table(), upload.get().file(), upload.get().fileName(), options, progress);
+          context, copy.table(), files.open(copy.files(), context), options, progress);
     }
-    if (copy.file().startsWith(BucketObjects.REFERENCE_PREFIX)) {
-      return bucket.with(
-          copy.file(),
-          context,
-          (file, name) -> loader.load(context, copy.table(), file, name, options, progress));
-    }
-    Path file = ImportFolders.require(config.importFolders(), copy.file(), context.caller());
-    return loader.load(
-        context, copy.table(), file, file.getFileName().toString(), options, progress);
   }
 
   /** Who sends a file has not written the COPY of it. */
   private static FileOption.Tool toolOf(DataCommand.Copy copy, QueryContext context) {
-    if (!copy.file().startsWith(UploadFolder.REFERENCE_PREFIX)) {
+    if (!copy.files().getFirst().startsWith(UploadFolder.REFERENCE_PREFIX)) {
       return FileOption.Tool.SQL;
     }
     return context.origin().kind() == Origin.Kind.CLI

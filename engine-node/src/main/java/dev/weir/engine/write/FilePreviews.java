@@ -89,7 +89,7 @@ final class FilePreviews {
       StatementRun run = new StatementRun(context, (rows, bytes, percent) -> {});
       FileReader reader =
           new FileReaders(run, lent.connection(), work)
-              .preview(content(sent, file, format, work), format, options, known);
+              .preview(content(sent, file, format, work), format, options, known, isPartial(sent));
       List<Map.Entry<String, String>> columns = reader.columns();
       List<List<@Nullable String>> rows =
           reader.preview(
@@ -114,8 +114,7 @@ final class FilePreviews {
 
   private static Path content(
       FileUpload sent, Upload file, LoadOptions.Format format, StagedWork work) throws IOException {
-    boolean partial = sent.options().getOrDefault("partial", List.of()).contains("true");
-    if (!partial) {
+    if (!isPartial(sent)) {
       return file.file();
     }
     if (format == LoadOptions.Format.PARQUET || format == LoadOptions.Format.XLSX) {
@@ -125,8 +124,12 @@ final class FilePreviews {
           "Send the whole file, or load it without a preview.");
     }
     Path lines = work.newPath("part");
-    FirstPart.copy(file.file(), lines);
+    FirstPart.copy(file.file(), lines, format == LoadOptions.Format.JSON ? '}' : '\n');
     return lines;
+  }
+
+  private static boolean isPartial(FileUpload sent) {
+    return sent.options().getOrDefault("partial", List.of()).contains("true");
   }
 
   private static Map<String, String> found(FileReader reader) {

@@ -2,6 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.engine.input.RowFile;
 import dev.weir.engine.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,6 +28,17 @@ interface FileReader {
   default boolean hasRows() {
     return true;
   }
+
+  /** The parsed rows; null if the SQL engine reads the file itself. */
+  default @Nullable RowFile rowFile() {
+    return null;
+  }
+
+  /** Declares that the types given to {@link #relation} were inferred from this load. */
+  default void markTypesInferred() {}
+
+  /** The number of rows of the relation. */
+  long countRows() throws SQLException, InterruptedException;
 
   /** Names of the sheets of a workbook. */
   default List<String> sheets() {

@@ -6,6 +6,7 @@ import dev.weir.contracts.query.FileOption;
 import dev.weir.engine.input.RowFile;
 import dev.weir.engine.input.TextOptions;
 import dev.weir.engine.sql.SqlText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
@@ -34,20 +35,26 @@ record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork wor
       LoadOptions.Format format,
       LoadOptions options,
       Set<String> known,
-      RejectReport rejects) {
+      RowFile.Rejects rejects) {
     return open(
         file,
         format,
         options,
         known,
         rejects,
-        options.rejectRows() ? RowFile.Faults.PUT_ASIDE : RowFile.Faults.REFUSE);
+        options.rejectRows() ? RowFile.Faults.PUT_ASIDE : RowFile.Faults.REFUSE,
+        false);
   }
 
-  /** As {@link #open}, for a preview. */
-  FileReader preview(Path file, LoadOptions.Format format, LoadOptions options, Set<String> known) {
-    RejectReport none = new RejectReport(work.newPath("rejects"), 0);
-    return open(file, format, options, known, none, RowFile.Faults.TELL);
+  /** As {@link #open}, for a preview, which may have only the first part of the file. */
+  FileReader preview(
+      Path file,
+      LoadOptions.Format format,
+      LoadOptions options,
+      Set<String> known,
+      boolean partial) {
+    RowFile.Rejects none = (line, column, reason, row) -> {};
+    return open(file, format, options, known, none, RowFile.Faults.TELL, partial);
   }
 
   private FileReader open(
@@ -55,8 +62,9 @@ record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork wor
       LoadOptions.Format format,
       LoadOptions options,
       Set<String> known,
-      RejectReport rejects,
-      RowFile.Faults faults) {
+      RowFile.Rejects rejects,
+      RowFile.Faults faults,
+      boolean partial) {
     if (format == LoadOptions.Format.PARQUET) {
       if (options.rejectRows()) {
         throw new WeirException(
@@ -69,18 +77,24 @@ record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork wor
     TextOptions text = TextOptions.of(options.text(), options.tool());
     RowFile rows =
         switch (format) {
-          case JSON -> RowFile.openJson(file, text, faults);
+          case JSON -> RowFile.openJson(file, text, faults, partial);
           case XLSX -> RowFile.openWorkbook(file, text, known, faults);
           default -> RowFile.open(file, text, known, faults);
         };
-    return new RowFileReader(rows, () -> nestedTypes(file), work.newPath("rows"), rejects);
+    return new RowFileReader(rows, () -> nestedTypes(rows), work.newPath("rows"), rejects);
   }
 
   /** The SQL engine knows best what lists and objects of JSON have in common. */
-  private Map<String, String> nestedTypes(Path file) throws SQLException, InterruptedException {
+  private Map<String, String> nestedTypes(RowFile rows) throws SQLException, InterruptedException {
+    Path copy = work.newPath("nested");
+    try {
+      rows.copyNested(copy);
+    } catch (IOException failure) {
+      throw SqlFailures.of(failure);
+    }
     String relation =
-        "read_json(%s, compression = %s, sample_size = -1)"
-            .formatted(SqlText.string(file.toString()), SqlText.string(FileCompression.of(file)));
+        "read_json(%s, format = 'newline_delimited', compression = 'none', sample_size = -1)"
+            .formatted(SqlText.string(copy.toString()));
     return MappedSource.describe(run, connection, "SELECT * FROM " + relation).stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one));
   }

@@ -31,7 +31,7 @@ final class JsonText {
     if (type.typeId() == TypeID.STRING) {
       return "(" + json + " ->> '$')";
     }
-    if (!hasBytes(type)) {
+    if (!needsTraversal(type)) {
       return "CAST(" + json + " AS " + name(type) + ")";
     }
     String each = "e" + depth;
@@ -48,14 +48,23 @@ final class JsonText {
                   each,
                   each,
                   ofJson(each + ".value", type.asMapType().valueType(), depth + 1));
-      default ->
-          "CASE WHEN json_type(%s) = 'OBJECT' THEN struct_pack(%s) END"
-              .formatted(
-                  json,
-                  type.asStructType().fields().stream()
-                      .map(field -> member(json, field, depth))
-                      .collect(Collectors.joining(", ")));
+      default -> ofObject(json, type.asStructType(), depth);
     };
+  }
+
+  /** A missing key is NULL. Any other value is left to the cast, which refuses unknown keys. */
+  private static String ofObject(String json, Types.StructType type, int depth) {
+    String keys =
+        type.fields().stream()
+            .map(field -> SqlText.string(field.name()))
+            .collect(Collectors.joining(", "));
+    String members =
+        type.fields().stream()
+            .map(field -> member(json, field, depth))
+            .collect(Collectors.joining(", "));
+    return ("CASE WHEN json_type(%1$s) = 'OBJECT' AND list_has_all([%2$s], json_keys(%1$s))"
+            + " THEN struct_pack(%3$s) ELSE CAST(%1$s AS %4$s) END")
+        .formatted(json, keys, members, name(type));
   }
 
   private static String member(String json, Types.NestedField field, int depth) {
@@ -64,13 +73,12 @@ final class JsonText {
     return SqlText.name(field.name()) + " := " + ofJson(value, field.type(), depth + 1);
   }
 
-  private static boolean hasBytes(Type type) {
+  /** Whether a cast is not enough: it reads no Base64, and refuses objects that lack a key. */
+  private static boolean needsTraversal(Type type) {
     return switch (type.typeId()) {
-      case BINARY, FIXED -> true;
-      case LIST -> hasBytes(type.asListType().elementType());
-      case MAP -> hasBytes(type.asMapType().valueType());
-      case STRUCT ->
-          type.asStructType().fields().stream().anyMatch(field -> hasBytes(field.type()));
+      case BINARY, FIXED, STRUCT -> true;
+      case LIST -> needsTraversal(type.asListType().elementType());
+      case MAP -> needsTraversal(type.asMapType().valueType());
       default -> false;
     };
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param primaryKey of the table when it is to be made; empty: the table must be there
  * @param generateKey name of a BIGINT column that numbers the rows; null: none
  * @param loadId a load of the same id that has happened is not repeated; null: it is
- * @param sha256 that the file has, in hexadecimal; null: any
+ * @param sha256 of each file, in hexadecimal and separated by commas; null: any
  * @param existing what happens to a table that is there
  * @param text what was said about how the file is written
  * @param tool whose words messages use
@@ -94,7 +94,10 @@ public record LoadOptions(
       switch (option) {
         case FORMAT -> format = format(value);
         case ON_CONFLICT -> replace = choice(option.name(tool), value, "error", "replace");
-        case ON_ERROR -> reject = choice(option.name(tool), value, "fail", "report");
+        case ON_ERROR -> {
+          reject = choice(option.name(tool), value, "fail", "report");
+          text.put(option, value);
+        }
         case PRIMARY_KEY -> primaryKey = names(value);
         case GENERATE_KEY -> generateKey = value;
         case LOAD_ID -> loadId = value;

@@ -39,6 +39,14 @@ record ParquetReader(StatementRun run, DuckDBConnection connection, Path file)
         .toList();
   }
 
+  @Override
+  public long countRows() throws SQLException, InterruptedException {
+    return run.query(
+        connection,
+        "SELECT count(*) FROM " + relation(),
+        rows -> rows.next() ? rows.getLong(1) : 0);
+  }
+
   /** Names and types as the file has them. */
   private List<Map.Entry<String, String>> written() throws SQLException, InterruptedException {
     return MappedSource.describe(run, connection, "SELECT * FROM " + relation());

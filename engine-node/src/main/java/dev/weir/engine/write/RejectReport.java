@@ -40,6 +40,18 @@ final class RejectReport implements RowFile.Rejects {
 
   @Override
   public void add(long line, String column, String reason, String row) throws IOException {
+    add(null, line, column, reason, row);
+  }
+
+  /** Receives the rows of one file. The report of several files has a column with their names. */
+  RowFile.Rejects of(LoadFile source) {
+    return source.label().isEmpty()
+        ? this
+        : (line, column, reason, row) -> add(source, line, column, reason, row);
+  }
+
+  private void add(@Nullable LoadFile source, long line, String column, String reason, String row)
+      throws IOException {
     if (count == rowsMax) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
@@ -53,12 +65,19 @@ final class RejectReport implements RowFile.Rejects {
     }
     if (out == null) {
       out = Files.newBufferedWriter(file);
-      out.write("line,column,reason,text\n");
+      out.write("line,column,reason,text" + (source == null ? "\n" : ",file\n"));
     }
-    out.write(line + "," + quoted(column) + "," + quoted(reason) + "," + quoted(row) + "\n");
+    out.write(line + "," + quoted(column) + "," + quoted(reason) + "," + quoted(row));
+    out.write(source == null ? "\n" : "," + quoted(source.name()) + "\n");
     count++;
     if (count <= SHOWN_MAX) {
-      first.add("line " + line + (column.isEmpty() ? "" : ", column " + column) + ": " + reason);
+      first.add(
+          (source == null ? "" : source.label())
+              + "line "
+              + line
+              + (column.isEmpty() ? "" : ", column " + column)
+              + ": "
+              + reason);
     }
   }
 

@@ -2,14 +2,12 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
-import dev.weir.engine.input.ColumnFormat;
 import dev.weir.engine.input.RowFile;
 import dev.weir.engine.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -32,12 +30,13 @@ final class RowFileReader implements FileReader {
   private final RowFile file;
   private final NestedTypes nested;
   private final Path copy;
-  private final RejectReport rejects;
+  private final RowFile.Rejects rejects;
+  private boolean inferred;
 
   /** Finds out the types of columns with lists and objects. */
   @FunctionalInterface
   interface NestedTypes {
-    /** Types by name; a column that is missing is text. */
+    /** Types by {@code c} and the index of the column; a column that is missing is text. */
     Map<String, String> find() throws SQLException, InterruptedException;
   }
 
@@ -45,7 +44,7 @@ final class RowFileReader implements FileReader {
    * @param nested asked only for a file that has such columns
    * @param copy where the plain form is written to
    */
-  RowFileReader(RowFile file, NestedTypes nested, Path copy, RejectReport rejects) {
+  RowFileReader(RowFile file, NestedTypes nested, Path copy, RowFile.Rejects rejects) {
     this.file = file;
     this.nested = nested;
     this.copy = copy;
@@ -54,19 +53,33 @@ final class RowFileReader implements FileReader {
 
   @Override
   public List<Map.Entry<String, String>> columns() throws SQLException, InterruptedException {
-    List<ColumnFormat> formats = file.formats(Collections.nCopies(file.names().size(), null));
     List<Map.Entry<String, String>> columns = new ArrayList<>();
     Map<String, String> found = null;
-    for (int i = 0; i < formats.size(); i++) {
+    for (int i = 0; i < file.names().size(); i++) {
       String name = file.names().get(i);
-      String type = formats.get(i).type();
+      String type = file.inferType(i);
       if (file.isNested(i)) {
         found = found == null ? nested.find() : found;
-        type = found.getOrDefault(name, type);
+        type = found.getOrDefault("c" + i, type);
       }
       columns.add(Map.entry(name, type));
     }
     return columns;
+  }
+
+  @Override
+  public RowFile rowFile() {
+    return file;
+  }
+
+  @Override
+  public void markTypesInferred() {
+    inferred = true;
+  }
+
+  @Override
+  public long countRows() {
+    return file.copiedRows();
   }
 
   @Override
@@ -110,7 +123,7 @@ final class RowFileReader implements FileReader {
   public String relation(Function<String, @Nullable String> typeOf) {
     int longest;
     try {
-      longest = file.copy(file.formats(types(typeOf)), copy, rejects);
+      longest = file.copy(file.formats(types(typeOf), inferred), copy, rejects);
     } catch (IOException failure) {
       throw SqlFailures.of(failure);
     }

@@ -10,11 +10,9 @@ import dev.weir.engine.command.CommandRunner.Progress;
 import dev.weir.engine.command.TableCommand.TableClauses;
 import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.sql.SqlTypeNames;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
@@ -62,37 +59,26 @@ public final class TableLoader {
   }
 
   /**
-   * Loads {@code file}. The file may be anywhere on this machine: who may name which file is
-   * decided by the caller of this method.
+   * Loads the files with one schema and one commit. They may be anywhere on this machine: who may
+   * name which file is decided by the caller of this method.
    *
-   * @param fileName as its sender calls it; tells the format when the options do not
    * @param context whose caller needs INSERT on the table (UPDATE as well to replace rows), or
    *     CREATE in the namespace when the load makes the table
    * @throws WeirException TABLE_NOT_FOUND, BAD_INPUT_FILE, PRIMARY_KEY_NULL, PRIMARY_KEY_DUPLICATE,
    *     COLUMN_NOT_FOUND, DISK_FULL, COMMIT_CONFLICT and so on: nothing was loaded
    * @throws InterruptedException when it was cancelled; nothing was loaded
    */
-  public WriteResult load(
+  WriteResult load(
       QueryContext context,
       TableIdentifier name,
-      Path file,
-      String fileName,
+      List<LoadFile> files,
       LoadOptions options,
       Progress progress)
       throws InterruptedException {
-    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-      throw new WeirException(
-          ErrorCode.BAD_INPUT_FILE,
-          "the file " + fileName + " is not there, or cannot be read",
-          "Give the path of a file.");
-    }
-    if (options.sha256() != null) {
-      FileDigest.require(file, fileName, options.sha256());
-    }
+    requireFiles(files, options);
     for (int attempt = 1; ; attempt++) {
       try {
-        return loadOnce(
-            context, name, file, FileFormats.of(file, fileName, options), options, progress);
+        return loadOnce(context, name, files, options, progress);
       } catch (WeirException failure) {
         // Somebody else took the numbers that this load has given: number the rows anew.
         boolean raced =
@@ -104,11 +90,33 @@ public final class TableLoader {
     }
   }
 
+  private static void requireFiles(List<LoadFile> files, LoadOptions options) {
+    String[] digests = options.sha256() == null ? new String[0] : options.sha256().split(",", -1);
+    if (digests.length > 0 && digests.length != files.size()) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "%s has %d values for %d files"
+              .formatted(FileOption.SHA256.name(options.tool()), digests.length, files.size()),
+          "Specify one for each file, in order and separated by commas.");
+    }
+    for (int i = 0; i < files.size(); i++) {
+      LoadFile file = files.get(i);
+      if (!Files.isRegularFile(file.path()) || !Files.isReadable(file.path())) {
+        throw new WeirException(
+            ErrorCode.BAD_INPUT_FILE,
+            "the file " + file.name() + " is not there, or cannot be read",
+            "Give the path of a file.");
+      }
+      if (digests.length > 0) {
+        FileDigest.require(file.path(), file.name(), digests[i].strip());
+      }
+    }
+  }
+
   private WriteResult loadOnce(
       QueryContext context,
       TableIdentifier name,
-      Path file,
-      LoadOptions.Format format,
+      List<LoadFile> files,
       LoadOptions options,
       Progress progress)
       throws InterruptedException {
@@ -121,19 +129,19 @@ public final class TableLoader {
     }
     Table there = relation.isPresent() ? table(relation.get(), options, context) : null;
     if (there != null && record.isIn(there)) {
+      progress.warn(
+          "Nothing was loaded: the table already has the load '" + options.loadId() + "'.");
       return WriteResult.NOTHING;
     }
-    Progress inBytes = inBytes(file, progress);
+    Progress inBytes = inBytes(files, progress);
     StatementRun run = new StatementRun(context, inBytes);
     try (StagedWork work = writer.begin(context);
         WriteEngine.Lent lent = writer.engine().lend()) {
       DuckDBConnection connection = lent.connection();
       RejectReport rejects =
           new RejectReport(work.newPath("rejects"), writer.config().rejectsMax());
-      FileReader reader =
-          new FileReaders(run, connection, work)
-              .open(file, format, options, knownNames(there, options), rejects);
-      List<Map.Entry<String, String>> columns = columns(reader, file);
+      FileReaders readers = new FileReaders(run, connection, work);
+      FileSet input = FileSet.open(files, readers, options, knownNames(there, options), rejects);
       if (relation.isPresent() && there != null) {
         TableLayout layout = TableLayout.of(there);
         Load load =
@@ -141,22 +149,20 @@ public final class TableLoader {
                 layout,
                 options,
                 nextKey(there, options, layout),
-                file,
-                format,
                 RowCheck.of(relation.get(), sessions),
                 record,
                 context,
                 inBytes,
                 rejects);
-        return load(load, connection, reader, columns, there, null);
+        return load(load, input, there, null);
       }
-      if (!reader.hasRows()) {
+      if (!input.hasRows()) {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
             "the file has names of columns and no row, so nobody knows their types",
             "Make the table with CREATE TABLE and load the file then.");
       }
-      TableDefinition definition = define(columns, options);
+      TableDefinition definition = define(input.inferColumns(), options);
       Transaction made =
           replaced
               ? creation.beginReplace(TableAccess.identifier(found.get()), definition, context)
@@ -166,14 +172,12 @@ public final class TableLoader {
               TableLayout.of(made.table()),
               options,
               1,
-              file,
-              format,
               new RowCheck(TableAccess.qualified(name, context), ""),
               record,
               context,
               inBytes,
               rejects);
-      return load(load, connection, reader, columns, made.table(), made);
+      return load(load, input, made.table(), made);
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, writer.config().stagingFolder());
     }
@@ -211,13 +215,8 @@ public final class TableLoader {
   }
 
   /** The SQL engine says how much of a file it has read as a share of it. */
-  private static Progress inBytes(Path file, Progress progress) {
-    long size;
-    try {
-      size = Files.size(file);
-    } catch (IOException unknown) {
-      return progress;
-    }
+  private static Progress inBytes(List<LoadFile> files, Progress progress) {
+    long size = files.stream().mapToLong(file -> file.path().toFile().length()).sum();
     return new Progress() {
       @Override
       public void report(long rows, long bytes, double percent) {
@@ -231,50 +230,28 @@ public final class TableLoader {
     };
   }
 
-  /** What stays the same while one file is loaded. */
+  /** What stays the same during one load. */
   private record Load(
       TableLayout layout,
       LoadOptions options,
       long firstKey,
-      Path file,
-      LoadOptions.Format format,
       RowCheck check,
       LoadRecord record,
       QueryContext context,
       Progress progress,
       RejectReport rejects) {}
 
-  private WriteResult load(
-      Load load,
-      DuckDBConnection connection,
-      FileReader reader,
-      List<Map.Entry<String, String>> columns,
-      Table table,
-      @Nullable Transaction made)
-      throws InterruptedException, SQLException {
-    List<String> names = columns.stream().map(Map.Entry::getKey).toList();
-    Map<String, Types.NestedField> matched =
-        FileColumns.match(names, reader.isNamed(), load.options(), load.layout());
-    Function<String, @Nullable String> typeOf =
-        column -> matched.containsKey(column) ? SqlTypeNames.of(matched.get(column).type()) : null;
-    String generated =
-        load.options().generateKey() == null
-            ? null
-            : load.layout().column(load.options().generateKey()).name();
-    try (FileSource source =
-        new FileSource(
-            connection,
-            reader,
-            typeOf,
-            FileColumns.expressions(matched, columns, reader, generated, load.firstKey()),
-            generated != null && load.layout().keyColumns().equals(List.of(generated)),
-            load.file(),
-            writer.config().stagingFolder())) {
-      return told(write(load, source, table, made), load, reader);
+  private WriteResult load(Load load, FileSet input, Table table, @Nullable Transaction made)
+      throws InterruptedException {
+    try (RowSource source =
+        input.source(load.layout(), load.firstKey(), writer.config().stagingFolder())) {
+      WriteResult result = told(write(load, source, table, made), load, input);
+      result.notes().forEach(load.progress()::warn);
+      return result;
     }
   }
 
-  private WriteResult write(Load load, FileSource source, Table table, @Nullable Transaction made)
+  private WriteResult write(Load load, RowSource source, Table table, @Nullable Transaction made)
       throws InterruptedException {
     if (made != null) {
       return creation.finish(
@@ -286,9 +263,10 @@ public final class TableLoader {
             table, source, load.check(), load.record(), load.context(), load.progress());
   }
 
-  private WriteResult told(WriteResult result, Load load, FileReader reader) {
-    List<String> notes = new ArrayList<>(load.rejects().first());
-    reader.notes().forEach(note -> notes.add(note.message()));
+  private WriteResult told(WriteResult result, Load load, FileSet input) {
+    List<String> notes = new ArrayList<>();
+    load.rejects().first().forEach(fault -> notes.add(fault + "; the row is left out."));
+    notes.addAll(input.notes());
     if (load.rejects().count() == 0) {
       return result.with(0, null, notes);
     }
@@ -309,15 +287,6 @@ public final class TableLoader {
             ? options.primaryKey()
             : there.schema().columns().stream().map(Types.NestedField::name).toList();
     return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
-  }
-
-  private static List<Map.Entry<String, String>> columns(FileReader reader, Path file)
-      throws InterruptedException {
-    try {
-      return reader.columns();
-    } catch (SQLException failure) {
-      throw FileSource.unreadable(file, failure);
-    }
   }
 
   private Table table(Relation relation, LoadOptions options, QueryContext context) {

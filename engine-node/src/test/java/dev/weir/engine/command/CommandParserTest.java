@@ -128,7 +128,7 @@ class CommandParserTest {
                     + " 'report')");
 
     assertThat(copy.columns()).containsExactly("a", "b");
-    assertThat(copy.file()).isEqualTo("upload:1");
+    assertThat(copy.files()).containsExactly("upload:1");
     assertThat(copy.options())
         .containsEntry("format", "csv")
         .containsEntry("header", "true")

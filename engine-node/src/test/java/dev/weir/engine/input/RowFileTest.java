@@ -9,6 +9,8 @@ import dev.weir.contracts.query.FilePreview.FileNote;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,7 +166,7 @@ class RowFileTest {
       value = {
         "a,b;1,01/02/2024 | line 2, column b: '01/02/2024' | --date-format dmy",
         "a;b~1;1.234 | line 2, column b: '1.234' | --decimal point",
-        "id,n~1,5~2,6~Total,11 | line 4, column id: 'Total' looks like | --on-error report"
+        "n,t~1,2025-01-02T08:00+01~2,2025-01-02T08:00 | line 3, column t: '2025 | --time-zone UTC"
       })
   void shouldNotGuessWhatTheFileLeavesOpen(String text, String place, String option) {
     String lines = text.contains("~") ? text.replace('~', '\n') : text.replace(';', '\n');
@@ -192,7 +194,7 @@ class RowFileTest {
       throws IOException {
     RowFile file =
         open(("a;b\nx;" + value + "\n").getBytes(StandardCharsets.UTF_8), Set.of(), true);
-    List<ColumnFormat> formats = file.formats(Arrays.asList("VARCHAR", type));
+    List<ColumnFormat> formats = file.formats(Arrays.asList("VARCHAR", type), false);
     List<String> rejected = new ArrayList<>();
     var unused =
         file.copy(
@@ -291,9 +293,66 @@ class RowFileTest {
     }
   }
 
+  @Test
+  void shouldPreviewTheCompleteObjectsOfACutArray() throws IOException {
+    Path sent =
+        Files.writeString(folder.resolve("sent"), "[{\"a\":1},{\"a\":2},{\"a\":{\"b\":3},\"c");
+    FirstPart.copy(sent, folder.resolve("part"), '}');
+
+    RowFile file = RowFile.openJson(folder.resolve("part"), options(), RowFile.Faults.TELL, true);
+
+    assertThat(file.preview(Collections.nCopies(1, null), 10))
+        .containsExactly(List.of("1"), List.of("2"));
+  }
+
+  @Test
+  void shouldReadEveryKindOfCell() throws IOException {
+    String cells =
+        "<row>"
+            + text("a")
+            + text("b")
+            + text("c")
+            + text("d")
+            + "</row><row>"
+            + "<c s=\"3\"><v>1.5</v></c><c s=\"4\"><v>45443</v></c>"
+            + "<c t=\"d\"><v>2025-06-07T00:00:00</v></c>"
+            + text("x_x0009_y_x005F_x0009_")
+            + "</row>";
+    Path book = TestingWorkbook.write(folder.resolve("cells.xlsx"), Map.of("Cells", cells));
+
+    assertThat(readSheet(book)).last().isEqualTo("36:00:00|2024-05-31|2025-06-07|x\ty_x0009_");
+  }
+
+  @Test
+  void shouldReadThe1904DateSystemAndWorkbooksWithoutStyles() throws IOException {
+    String cells = "<row>" + text("day") + "</row><row><c s=\"1\"><v>366</v></c></row>";
+    Path book = TestingWorkbook.write(folder.resolve("mac.xlsx"), Map.of("Days", cells));
+    try (FileSystem zip = FileSystems.newFileSystem(book)) {
+      Path part = zip.getPath("xl/workbook.xml");
+      Files.writeString(
+          part, Files.readString(part).replace("<sheets>", "<workbookPr date1904=\"1\"/><sheets>"));
+    }
+    assertThat(readSheet(book)).containsExactly("day DATE", "1905-01-01");
+
+    try (FileSystem zip = FileSystems.newFileSystem(book)) {
+      Files.delete(zip.getPath("xl/styles.xml"));
+    }
+    assertThat(readSheet(book)).containsExactly("day BIGINT", "366");
+  }
+
+  @Test
+  void shouldKeepUnusualHeaders() throws IOException {
+    assertThat(read("tag,n,tag\nx,1,y\n"))
+        .containsExactly("tag VARCHAR, n BIGINT, tag_1 VARCHAR", "x|1|y");
+    assertThat(read("# rooms,inn\n4,Elk\n"))
+        .containsExactly("# rooms BIGINT, inn VARCHAR", "4|Elk");
+    assertThat(read("a,b,\n1,2,\n3,4,late\n"))
+        .containsExactly("a BIGINT, b BIGINT, column2 VARCHAR", "1|2|null", "3|4|late");
+  }
+
   private List<String> readJson(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("file.json"), text);
-    return read(RowFile.openJson(file, options(), RowFile.Faults.REFUSE));
+    return read(RowFile.openJson(file, options(), RowFile.Faults.REFUSE, false));
   }
 
   private static TextOptions options(String... options) {
@@ -325,7 +384,7 @@ class RowFileTest {
   /** Names and types, then the rows as they are copied; a missing value is null. */
   private List<String> read(RowFile file) throws IOException {
     List<@Nullable String> types = Collections.nCopies(file.names().size(), null);
-    List<ColumnFormat> formats = file.formats(types);
+    List<ColumnFormat> formats = file.formats(types, false);
     List<String> lines = new ArrayList<>();
     List<String> heading = new ArrayList<>();
     for (int i = 0; i < formats.size(); i++) {

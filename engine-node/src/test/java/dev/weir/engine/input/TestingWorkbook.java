@@ -21,7 +21,8 @@ final class TestingWorkbook {
   /**
    * Writes a workbook.
    *
-   * @param sheets rows of each sheet, by its name; styles: 1 is a date, 2 a date with a time
+   * @param sheets rows of each sheet, by its name; styles: 1 is a date, 2 a date with a time, 3 a
+   *     duration, 4 an East Asian date
    */
   static Path write(Path file, Map<String, String> sheets) throws IOException {
     StringBuilder types = new StringBuilder();
@@ -69,7 +70,8 @@ final class TestingWorkbook {
           "xl/styles.xml",
           "<styleSheet"
               + MAIN
-              + "><cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"14\"/><xf numFmtId=\"22\"/></cellXfs>"
+              + "><cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"14\"/><xf numFmtId=\"22\"/>"
+              + "<xf numFmtId=\"46\"/><xf numFmtId=\"31\"/></cellXfs>"
               + "</styleSheet>");
     }
     return file;

@@ -18,6 +18,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,7 @@ final class ApiClient {
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
 
+  private static final int CHUNK_BYTES = 1 << 16;
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
   private final String baseUrl;
@@ -78,6 +82,32 @@ final class ApiClient {
       try (OutputStream out = connection.getOutputStream()) {
         Files.copy(file, out);
       }
+      return json(connection);
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+  }
+
+  /** Sends files as one tar archive, without holding them in memory. */
+  JsonNode postTar(String path, List<Path> files) {
+    try {
+      HttpURLConnection connection = connect("POST", path, null);
+      connection.setDoOutput(true);
+      connection.setRequestProperty("Content-Type", "application/x-tar");
+      connection.setChunkedStreamingMode(CHUNK_BYTES);
+      // Not closed after a failure, which would end the request as if it were complete.
+      TarArchiveOutputStream tar =
+          new TarArchiveOutputStream(connection.getOutputStream(), "UTF-8");
+      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+      tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+      for (Path file : files) {
+        TarArchiveEntry entry = new TarArchiveEntry(file.toString(), true);
+        entry.setSize(Files.size(file));
+        tar.putArchiveEntry(entry);
+        Files.copy(file, tar);
+        tar.closeArchiveEntry();
+      }
+      tar.close();
       return json(connection);
     } catch (IOException e) {
       throw unreachable(e);

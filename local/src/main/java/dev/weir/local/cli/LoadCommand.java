@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "load",
     modelTransformer = FileFlags.class,
     description = {
-      "Load files into a table: each file whole, or nothing of it.",
+      "Load files into a table: all of them in one commit, or nothing.",
       "",
       "How a file is written is found out from it; what you say counts more."
     },
@@ -55,19 +55,21 @@ final class LoadCommand implements Callable<Integer> {
             "Nothing was loaded.");
       }
     }
-    ApiClient client = target.client();
-    for (Path file : files) {
-      loadOne(client, file);
-    }
+    load(target.client());
     return 0;
   }
 
-  private void loadOne(ApiClient client, Path file) throws Exception {
+  private void load(ApiClient client) {
     long started = System.nanoTime();
-    long bytes = Files.size(file);
-    Terminal.progress("  sending " + file.getFileName() + ", " + Progress.bytes(bytes));
-    JsonNode status =
-        QueryWait.await(client, client.postFile(path(file), file).path("id").asText());
+    long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
+    boolean single = files.size() == 1;
+    String name = single ? files.getFirst().getFileName().toString() : files.size() + " files";
+    Terminal.progress("  sending " + name + ", " + Progress.bytes(bytes));
+    JsonNode submitted =
+        single
+            ? client.postFile(path("name=" + ApiClient.encode(name)), files.getFirst())
+            : client.postTar(path("archive=tar"), files);
+    JsonNode status = QueryWait.await(client, submitted.path("id").asText());
     JsonNode error = status.path("error");
     if (!error.isMissingNode() && !error.isNull()) {
       throw ApiClient.failure(error);
@@ -81,16 +83,15 @@ final class LoadCommand implements Callable<Integer> {
     System.out.printf(
         Locale.ROOT,
         "%s: %s, %s in %.1f s%n",
-        file.getFileName(),
+        name,
         Progress.rows(row.path(0).asLong()),
         Progress.bytes(bytes),
         seconds);
-    tell(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText());
-    Terminal.printWarnings(status);
+    tell(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText(), status);
   }
 
   /** What the server has to say about the file; nothing for most. */
-  private static void tell(long rejected, String report, String notes) {
+  private static void tell(long rejected, String report, String notes, JsonNode status) {
     if (rejected > 0) {
       System.out.printf(
           Locale.ROOT,
@@ -99,17 +100,22 @@ final class LoadCommand implements Callable<Integer> {
           rejected == 1 ? "row was" : "rows were",
           report);
     }
-    notes.lines().forEach(note -> System.out.println("  " + note));
+    notes.lines().forEach(note -> System.out.println("  Warning: " + note));
+    for (JsonNode warning : status.path("warnings")) {
+      if (!notes.contains(warning.asText())) {
+        System.out.println("  Warning: " + warning.asText());
+      }
+    }
   }
 
-  private String path(Path file) {
+  private String path(String content) {
     StringBuilder path =
         new StringBuilder("/api/v1/uploads/")
             .append(ApiClient.encode(table.contains(".") ? table : "default." + table))
             .append("?origin=")
             .append(Origin.Kind.CLI)
-            .append("&name=")
-            .append(ApiClient.encode(file.getFileName().toString()));
+            .append('&')
+            .append(content);
     FileFlags.of(command.commandLine().getParseResult())
         .forEach(
             (option, value) ->
