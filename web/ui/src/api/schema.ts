@@ -1602,13 +1602,13 @@ export interface Operations {
   };
   'POST /uploads/preview': {
     path: undefined;
-    query: { format?: string; name?: string; partial?: boolean; table?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string };
+    query: { format?: string; name?: string; partial?: boolean; table?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string };
     body: undefined;
     answer: FilePreview;
   };
   'POST /uploads/{table}': {
     path: { table: string };
-    query: { format?: string; name?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string };
+    query: { format?: string; name?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string };
     body: undefined;
     answer: QueryStatus;
   };
