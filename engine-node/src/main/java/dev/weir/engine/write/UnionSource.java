@@ -1,6 +1,8 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.command.CommandRunner.Progress;
+import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
@@ -41,6 +43,38 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
     }
     int middle = (from + to) >>> 1;
     return "(" + union(layout, from, middle) + ") UNION ALL (" + union(layout, middle, to) + ")";
+  }
+
+  @Override
+  public List<String> omittedColumns(TableLayout layout) {
+    return parts.stream()
+        .flatMap(part -> part.source().omittedColumns(layout).stream())
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public void checkLoss(TableLayout layout, QueryContext context, Progress progress)
+      throws SQLException, InterruptedException {
+    for (Part part : parts) {
+      Progress labelled =
+          new Progress() {
+            @Override
+            public void report(long rows, long bytes, double percent) {
+              progress.report(rows, bytes, percent);
+            }
+
+            @Override
+            public void warn(String warning) {
+              progress.warn(part.file().label() + warning);
+            }
+          };
+      try {
+        part.source().checkLoss(layout, context, labelled);
+      } catch (WeirException failure) {
+        throw part.file().labelled(failure);
+      }
+    }
   }
 
   @Override

@@ -61,15 +61,16 @@ public final class UpkeepRunner implements JobHandler {
             .map(level -> '"' + level.replace("\"", "\"\"") + '"')
             .collect(Collectors.joining("."));
     run.progress(-1, "makes large files of small ones");
-    optimize("OPTIMIZE TABLE " + quoted, job);
+    optimize("OPTIMIZE TABLE " + quoted, run);
     run.progress(-1, "forgets old snapshots");
     return "{\"snapshots\":" + expire(name) + "}";
   }
 
-  private void optimize(String sql, Job job) throws InterruptedException {
+  private void optimize(String sql, JobRun run) throws InterruptedException {
     QueryHandle query =
         gateway.submit(
-            QueryRequest.of(owners.load(run), sql, new Origin(Origin.Kind.JOB, job.id(), null)));
+            QueryRequest.of(
+                owners.load(run), sql, new Origin(Origin.Kind.JOB, run.job().id(), null)));
     QueryStatus status;
     try {
       status = query.await();

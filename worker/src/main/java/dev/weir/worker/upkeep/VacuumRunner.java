@@ -43,7 +43,7 @@ public final class VacuumRunner implements JobHandler {
             owners.load(run), "VACUUM WAREHOUSE", new Origin(Origin.Kind.JOB, job.id(), null));
     ResumableQuery.Outcome outcome =
         new ResumableQuery(gateway, request).run(null, query -> QueryOfJob.await(query, run));
-    QueryStatus status = QueryOfJob.requireSuccess(outcome.status());
+    QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
     try {
       ByteArrayOutputStream rows = new ByteArrayOutputStream();
       outcome.query().writeJsonRows(0, Math.toIntExact(status.stats().rowsReturned()), rows);
