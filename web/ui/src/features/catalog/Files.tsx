@@ -42,7 +42,7 @@ export function Files({ namespace, info }: { namespace: string; info: TableInfo 
               <td className="mono" title={f.path}>
                 {f.path.split('/').at(-1)}
               </td>
-              <td className="r">{exact(f.rows)}</td>
+              <td className="r">{f.rows == null ? 'hidden' : exact(f.rows)}</td>
               <td className="r">{bytes(f.bytes)}</td>
               <td className="r">{f.rowGroups ?? ''}</td>
               {keys.map((c) => (

@@ -36,7 +36,7 @@ function Glance({ info }: { info: TableInfo }) {
       {info.kind === 'TABLE' && (
         <>
           <dt>Rows</dt>
-          <dd>{exact(info.rows)}</dd>
+          <dd>{info.rows == null ? 'Hidden by a row filter' : exact(info.rows)}</dd>
           <dt>Size</dt>
           <dd>
             {bytes(info.bytes)}, {exact(info.files)} {info.files === 1 ? 'file' : 'files'}

@@ -282,6 +282,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(85)
+  void shouldWithholdAnExportFromAUserWhoLostAccess() throws Exception {
+    RevokedAccess.withholdAnExport(this);
+  }
+
+  @Test
   @Order(90)
   void shouldApplyTheLimitsOfTheChosenComputeCluster() throws Exception {
     target.apply(resource("limited.yaml"));

@@ -18,7 +18,7 @@ class RoleChangeTest {
   @Test
   void shouldAddToTheGrantWithoutConditionsAndLeaveTheOthersAlone() {
     GrantRecord filtered = grant("sales.orders", Privilege.SELECT).setRowFilter("a = 1").build();
-    GrantRecord plain = grant("sales.orders", Privilege.SELECT).build();
+    GrantRecord plain = grant("sales.orders", Privilege.SELECT).setBound(true).build();
 
     RoleRecord once = granted(role(filtered), "sales.orders", Privilege.SELECT);
     RoleRecord twice = granted(once, "sales.\"orders\"", Privilege.INSERT);
@@ -26,7 +26,8 @@ class RoleChangeTest {
     assertThat(once.getGrantsList()).containsExactly(filtered, plain);
     assertThat(twice.getGrantsList())
         .containsExactly(
-            filtered, grant("sales.orders", Privilege.SELECT, Privilege.INSERT).build());
+            filtered,
+            grant("sales.orders", Privilege.SELECT, Privilege.INSERT).setBound(true).build());
     assertThat(granted(twice, "sales.orders", Privilege.SELECT)).isEqualTo(twice);
   }
 
