@@ -361,7 +361,7 @@ export interface FileColumn {
 
 export interface FileEntry {
   path: string;
-  rows: number;
+  rows?: number | null;
   bytes: number;
   rowGroups?: number | null;
   min: Record<string, string>;
@@ -417,6 +417,15 @@ export interface Freshness {
 export interface GuestAnswer {
   url: string;
   expiresEpochMillis: number;
+}
+
+export interface GuestEntry {
+  id: string;
+  role: string;
+  sites: string[];
+  createdBy: string;
+  expiresEpochMillis: number;
+  active: boolean;
 }
 
 export interface GuestRequest {
@@ -488,6 +497,7 @@ export interface NewTokenAnswer {
   label: string;
   createdEpochMillis: number;
   expiresEpochMillis: number;
+  warnings: string[];
 }
 
 export interface Notebook {
@@ -994,7 +1004,7 @@ export interface TableAnswer {
   primaryKey: string[];
   sortOrder: string[];
   partitioning: string[];
-  rows: number;
+  rows?: number | null;
   bytes: number;
   files: number;
   snapshots: number;
@@ -1104,6 +1114,12 @@ export interface Operations {
   };
   'DELETE /dashboards/{slug}/guests': {
     path: { slug: string };
+    query: undefined;
+    body: undefined;
+    answer: undefined;
+  };
+  'DELETE /dashboards/{slug}/guests/{id}': {
+    path: { id: string; slug: string };
     query: undefined;
     body: undefined;
     answer: undefined;
@@ -1263,6 +1279,12 @@ export interface Operations {
     query: { limit?: number; q?: string };
     body: undefined;
     answer: FilterOptions;
+  };
+  'GET /dashboards/{slug}/guests': {
+    path: { slug: string };
+    query: undefined;
+    body: undefined;
+    answer: GuestEntry[];
   };
   'GET /dashboards/{slug}/thumbnail': {
     path: { slug: string };

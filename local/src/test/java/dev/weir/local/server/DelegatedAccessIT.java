@@ -69,7 +69,10 @@ class DelegatedAccessIT {
     access.put(access.admin, "Notebook", "#", EDITORS + cell("SELECT 1"));
     String report =
         access.put(
-            access.admin, "Report", "#", report("\"notebookRef\": {\"name\": \"#\"}", BUCKET));
+            access.admin,
+            "Report",
+            "#",
+            report("\"notebookRef\": {\"name\": \"#\"}", BUCKET).replace("Csv", "Excel"));
     access.put(access.user, "Notebook", "#", EDITORS + cell("SELECT person FROM #"));
     assertThat(access.runReport(report).path("state").asText()).isEqualTo("SUCCEEDED");
 
@@ -84,13 +87,13 @@ class DelegatedAccessIT {
     access.sql("CREATE USER \"boss@a.example\"", "INSERT INTO # VALUES (2, '7', 1)");
     ok(access.tryPut(access.admin, "/api/v1/roles/#", filtered("probing", "id = 2")));
     ok(access.tryPut(access.admin, "/api/v1/roles/bosses", filtered("boss@a.example", "id > 0")));
-    String query = "\"sql\": \"SELECT error(string_agg(person)) FROM #\"";
+    String query = "\"sql\": \"SELECT CAST(string_agg(person) AS DATE) FROM #\"";
     String path =
         access.put(
             access.user, "Report", "#", report(query, "\"mail\": {\"to\": [\"boss@a.example\"]}"));
 
     assertThat(access.runReport(path).at("/error/message").asText())
-        .contains("7")
+        .contains("\"7\"")
         .doesNotContain(SECRET);
 
     access.sql("DROP USER \"boss@a.example\"");

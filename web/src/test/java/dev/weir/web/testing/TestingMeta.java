@@ -22,6 +22,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.query.Caller;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -93,12 +94,20 @@ public final class TestingMeta extends MetaServiceImplBase implements AutoClosea
     observer.onCompleted();
   }
 
-  /** Ada, who is an administrator. */
+  /** Ada, who is an administrator, Eve, and the guest of any role. */
   @Override
   public void listPrincipals(
       ListPrincipalsRequest request, StreamObserver<ListPrincipalsResponse> observer) {
+    ListPrincipalsResponse.Builder response = ListPrincipalsResponse.newBuilder();
+    if (request.getName().startsWith(Caller.ROLE_PREFIX)) {
+      response.addPrincipals(
+          Principal.newBuilder()
+              .setTenant("default")
+              .setName(request.getName())
+              .addRoles(request.getName().substring(Caller.ROLE_PREFIX.length())));
+    }
     observer.onNext(
-        ListPrincipalsResponse.newBuilder()
+        response
             .addPrincipals(
                 Principal.newBuilder().setTenant("default").setName("ada").setAdmin(true))
             .addPrincipals(Principal.newBuilder().setTenant("default").setName("eve"))
@@ -129,7 +138,12 @@ public final class TestingMeta extends MetaServiceImplBase implements AutoClosea
 
   @Override
   public void listRoles(ListRolesRequest request, StreamObserver<ListRolesResponse> observer) {
-    observer.onNext(ListRolesResponse.newBuilder().addAllRoles(roles.values()).build());
+    // The callers of TestingWarehouse hold roles of generation 0.
+    observer.onNext(
+        ListRolesResponse.newBuilder()
+            .putNextIds("readers", "readers")
+            .addAllRoles(roles.values())
+            .build());
     observer.onCompleted();
   }
 
