@@ -37,4 +37,10 @@ describe('a Jupyter import', () => {
     expect(cells.filter((cell) => cell.sql)).toEqual([]);
     expect(cells[0]?.text).toMatch(/Cell 2.*template[\s\S]*Cell 3.*--persist/);
   });
+
+  it('should list named parameters and cells with several statements', () => {
+    const { cells } = imported(['n = 1', "%sql SELECT :n, 'a;b'::text", '%%sql\nSELECT 1; SELECT 2;']);
+    expect(cells[0]?.text).toMatch(/Cell 2.*`:n` is not translated[\s\S]*Cell 3.*several statements/);
+    expect(cells[0]?.text).not.toMatch(/Cell 2.*several statements/);
+  });
 });

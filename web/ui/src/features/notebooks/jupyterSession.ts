@@ -108,6 +108,12 @@ export class JupyterSession {
       if (kind === 'co') return text.replace(TEMPLATE, '$1');
       return (compared && this.parameter(whole)) || text;
     });
+    const code = sqlPieces(sql)
+      .map(({ text, kind }) => (kind === 's' || kind === 'co' ? ' ' : text))
+      .join('');
+    for (const [, name = ''] of code.matchAll(/(?<![:\w]):(\w+)/g))
+      if (this.variables.has(name)) notes.push(`the parameter \`:${name}\` is not translated`);
+    if (/;\s*[^\s;]/.test(code)) notes.push('it has several statements, but a cell runs one; split it');
     const expanded = pieces.join('').replace(TEMPLATE, (template, name: string) => {
       const value = this.variables.get(name)?.value;
       if (value !== undefined) notes.push(`\`${name}\` is replaced with its value`);
