@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
 import { allDrawn, browserForTests, picture } from './browser.mjs';
 
@@ -35,6 +36,23 @@ describe('dashboard', () => {
     );
     assert.deepEqual(page.problems, []);
     await picture(page, 'dashboard-light');
+  });
+
+  test('downloads the rows of a chart and the PDF of the dashboard', async () => {
+    const page = await open('/d/on-time');
+    await allDrawn(page);
+    const download = async (menu, item) => {
+      await page.getByRole('button', { name: menu, exact: true }).click();
+      const [file] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('menuitem', { name: item }).click(),
+      ]);
+      return readFileSync(await file.path(), 'utf8');
+    };
+
+    await card(page, 'flights').hover();
+    assert.match(await download('Menu of Flights', 'Download CSV'), /3000000/);
+    assert.match(await download('Menu of this dashboard', 'Print or PDF'), /^%PDF-/);
   });
 
   test('answers from the cache when asked again, and past it on demand', async () => {
