@@ -10,7 +10,7 @@ const resultWith = (name: string, type: string, value: unknown) =>
     name,
     sql: '',
     rows: [[value]],
-    status: { id: name, columns: [{ name: 'n', type }] },
+    status: { id: name, columns: [{ name: 'n', type }], stats: { truncated: false } },
   }) as unknown as CellRun;
 
 it('keeps the suggested chart when the title is typed before the suggestion is shown', () => {

@@ -82,21 +82,15 @@ class DelegatedAccessIT {
   }
 
   @Test
-  void shouldGiveARecipientOnlyRowsThatTheAuthorMayReadToo() {
-    TestingAccess access = setUp("probing");
-    access.sql("CREATE USER \"boss@a.example\"", "INSERT INTO # VALUES (2, '7', 1)");
-    ok(access.tryPut(access.admin, "/api/v1/roles/#", filtered("probing", "id = 2")));
-    ok(access.tryPut(access.admin, "/api/v1/roles/bosses", filtered("boss@a.example", "id > 0")));
-    String query = "\"sql\": \"SELECT CAST(string_agg(person) AS DATE) FROM #\"";
-    String path =
-        access.put(
-            access.user, "Report", "#", report(query, "\"mail\": {\"to\": [\"boss@a.example\"]}"));
+  void shouldNotTreatADroppedRecipientAsAnExternalAddress() {
+    TestingAccess access = setUp("mailing");
+    access.sql("CREATE USER \"cy@a.example\"");
+    String spec =
+        report("\"sql\": \"SELECT person FROM #\"", "\"mail\": {\"to\": [\"Cy@a.example\"]}");
+    String path = access.put(access.admin, "Report", "#", spec);
 
-    assertThat(access.runReport(path).at("/error/message").asText())
-        .contains("\"7\"")
-        .doesNotContain(SECRET);
+    access.sql("DROP USER \"cy@a.example\"");
 
-    access.sql("DROP USER \"boss@a.example\"");
     assertThat(access.runReport(path).at("/error/message").asText()).contains("former user");
   }
 

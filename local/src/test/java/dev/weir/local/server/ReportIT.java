@@ -219,6 +219,38 @@ class ReportIT {
   }
 
   @Test
+  void shouldSendARecipientOnlyRowsThatTheAuthorMayReadToo() throws Exception {
+    TestingAccess access =
+        new TestingAccess("author", prepare(), meta, node.metadata().coordination().jobs());
+    access.sql(
+        "CREATE USER \"boss@example.com\"",
+        "INSERT INTO # VALUES (2, 'both', 20), (3, 'author', 30)");
+    String role =
+        """
+        {"members": ["%s"], "grants": [{"object": "default.#", "privileges": ["Select"],
+          "rowFilter": "%s", "columnMasks": {"%s": "-1"}}]}""";
+    TestingAccess.ok(
+        access.tryPut(access.admin, "/api/v1/roles/#", role.formatted("#", "id >= 2", "pay")));
+    TestingAccess.ok(
+        access.tryPut(
+            access.admin,
+            "/api/v1/roles/boss",
+            role.formatted("boss@example.com", "id <= 2", "id")));
+    String spec =
+        TestingAccess.report(
+            "\"sql\": \"SELECT * FROM #\"", "\"mail\": {\"to\": [\"boss@example.com\"]}");
+
+    JsonNode job = access.runReport(access.put(access.user, "Report", "#", spec));
+
+    assertThat(job.path("state").asText()).as(job.toString()).isEqualTo("SUCCEEDED");
+    Message mail = mailsTo("boss@example.com").getFirst();
+    assertThat(new String(attachment(mail), StandardCharsets.UTF_8).lines().skip(1))
+        .containsExactly("-1,both,-1");
+    assertThat(((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString())
+        .contains("only rows that author may read too");
+  }
+
+  @Test
   void shouldSendNoRowsToAMemberOfARoleWhoIsNoUser() throws Exception {
     TestingApi admin = prepare();
     apply(

@@ -162,8 +162,10 @@ class RightsIT {
     admin.succeed("GRANT CREATE, SELECT ON NAMESPACE moves TO ROLE mover");
     user.succeed("ALTER TABLE moves.orders RENAME TO moved");
     assertThat(user.rows("SELECT count(*) FROM moves.moved")).isEqualTo(TestingApi.json("[[4]]"));
-    // The grant is on the name: what it allowed went with the old one.
-    assertDenied(user, "ALTER TABLE moves.moved ADD COLUMN note VARCHAR", "ALTER", "moves.moved");
+    // The grant follows the table, and does not apply to the next table of the old name.
+    user.succeed("ALTER TABLE moves.moved ADD COLUMN note VARCHAR");
+    admin.succeed("CREATE TABLE moves.orders (id INT PRIMARY KEY)");
+    assertDenied(user, "ALTER TABLE moves.orders ADD COLUMN note VARCHAR", "ALTER", "moves.orders");
   }
 
   @Test
