@@ -19,9 +19,7 @@ final class TruncatedCharts {
   private TruncatedCharts() {}
 
   static void verify(WebPort admin) throws IOException, InterruptedException {
-    JsonNode sales = admin.call("GET", "/api/v1/dashboards/sales", null);
-    String warehouse = sales.at("/resource/spec/warehouseRef/name").asText();
-    admin.call("PUT", PATH, DASHBOARD.formatted(warehouse));
+    admin.call("PUT", PATH, DASHBOARD.formatted(Target.WAREHOUSE));
 
     JsonNode data = admin.call("POST", PATH + "/charts/line/data", "{}");
 
