@@ -63,15 +63,16 @@ function Bars({ list }: { list: Snapshot[] }) {
           <span>
             <i style={{ width: `${((s.addedRows ?? 0) / largest) * 100}%` }} />
           </span>
-          <span className="tn">+{exact(s.addedRows ?? 0)}</span>
+          <span className="tn">{signed(s.addedRows, '+', s.totalRows)}</span>
         </li>
       ))}
     </ul>
   );
 }
 
-const signed = (value: number | null | undefined, sign: string) =>
-  value ? `${sign}${exact(value)}` : <span className="mut">none</span>;
+/** Without a total the counts are not known: the writer omitted them, or a row filter hides them. */
+const signed = (value: number | null | undefined, sign: string, total: number | null | undefined) =>
+  value ? `${sign}${exact(value)}` : <span className="mut">{total == null ? 'not known' : 'none'}</span>;
 
 function Full({ list, namespace, table }: { list: Snapshot[]; namespace: string; table: string }) {
   return (
@@ -95,8 +96,8 @@ function Full({ list, namespace, table }: { list: Snapshot[]; namespace: string;
               {dateTime(s.committedEpochMillis)} {s.current && <span className="tag accent">current</span>}
             </td>
             <td>{s.operation}</td>
-            <td className="r">{signed(s.addedRows, '+')}</td>
-            <td className="r">{signed(s.deletedRows, '−')}</td>
+            <td className="r">{signed(s.addedRows, '+', s.totalRows)}</td>
+            <td className="r">{signed(s.deletedRows, '−', s.totalRows)}</td>
             <td className="r">{s.totalRows == null ? '' : exact(s.totalRows)}</td>
             <td className="r">{s.totalFiles == null ? '' : exact(s.totalFiles)}</td>
             <td className="mono">{s.id}</td>
