@@ -15,6 +15,7 @@
   </licenses>
 
   <modules>
+    <module>libs/sql</module>
     <module>contracts</module>
     <module>crds</module>
     <module>storage</module>
@@ -128,6 +129,7 @@
 
       <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -209,6 +211,8 @@
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>3.3.2</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId><version>1.15.0</version></dependency>
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli-codegen</artifactId><version>${picocli.version}</version></dependency>

@@ -27,7 +27,14 @@
   <allow pkg="io.prometheus.client"/>
   <allow pkg="org.jspecify"/>
   <allow pkg="org.slf4j"/>
+  <allow pkg="dev.failsafe"/>
   <allow pkg="dev.weir.contracts"/>
+  <allow pkg="dev.weir.sql"/>
+
+  <!-- Only the JDK: the CLI loads it with a minimal class path. -->
+  <subpackage name="sql" strategyOnMismatch="disallowed">
+    <allow pkg="(java|org.jspecify|dev.weir.sql)" regex="true"/>
+  </subpackage>
 
   <subpackage name="contracts"/>
 
@@ -45,6 +52,7 @@
     </subpackage>
     <subpackage name="validation">
       <allow pkg="dev.cel"/>
+      <allow pkg="org.apache.commons.text"/>
     </subpackage>
     <subpackage name="yaml">
       <allow pkg="org.yaml.snakeyaml"/>
@@ -127,6 +135,9 @@
       <allow pkg="(com.fasterxml.aalto|javax.xml.stream|org.apache.commons.compress)" regex="true"/>
       <allow pkg="org.mozilla.universalchardet"/>
     </subpackage>
+    <subpackage name="sql">
+      <allow pkg="org.apache.commons.text"/>
+    </subpackage>
     <subpackage name="upload">
       <allow pkg="org.apache.commons.compress"/>
     </subpackage>
@@ -175,6 +186,7 @@
     <allow pkg="org.apache.iceberg" local-only="true"/>
     <subpackage name="report">
       <allow pkg="(jakarta.(activation|mail)|okhttp3|org.eclipse.angus.mail)" regex="true"/>
+      <allow pkg="io.smallrye.common.net"/>
     </subpackage>
     <subpackage name="upkeep">
       <allow pkg="org.apache.iceberg"/>

@@ -11,7 +11,7 @@ say() { printf '%s\n' "$*" >&2; }
 # Start-up is everything here: one compiler tier, the serial collector, a shared class archive made on first use.
 cli() {
   local jars=("$app"/app/*.jar "$app"/lib/main/info.picocli.picocli-*.jar "$app"/lib/main/com.fasterxml.jackson.core.*.jar
-    "$app"/lib/main/dev.weir.contracts-*.jar "$app"/lib/main/dev.weir.engine-node-*.jar "$app"/lib/main/org.jspecify.*.jar
+    "$app"/lib/main/dev.weir.{contracts,sql}-*.jar "$app"/lib/main/dev.weir.engine-node-*.jar "$app"/lib/main/org.jspecify.*.jar
     "$app"/lib/main/org.apache.commons.commons-{compress,lang3}-*.jar "$app"/lib/main/commons-{codec,io}.*.jar)
   local archive="$state/weir-cli.jsa" memory=256m
   case "${1:-}" in
