@@ -1,42 +1,42 @@
 #!/usr/bin/env bash
 # Builds and tests the web app. A build does nothing when its inputs have not changed; the tests always run.
-#   build.sh build DIR   the finished app into DIR
-#   build.sh pictures DIR  the chart code as one script for programs without a browser, and its fonts, into DIR
-#   build.sh notebook DIR  what reads and writes notebooks together, as one script for the server, into DIR
-#   build.sh test        checks and unit tests; with IGNORE_TEST_FAILURES=true a failed test is only reported
-#   build.sh install     only the packages, test tools included
+#   build.sh build DIR     builds the app into DIR
+#   build.sh pictures DIR  bundles the server-side chart renderer and its fonts into DIR
+#   build.sh notebook DIR  bundles the server-side notebook document code into DIR
+#   build.sh test          runs checks and unit tests; with IGNORE_TEST_FAILURES=true a failed test is only reported
+#   build.sh install       installs the packages, including test tools
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
-say() { printf 'web/ui: %s\n' "$*" >&2; }
+log() { printf 'web/ui: %s\n' "$*" >&2; }
 
 require_node() {
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    say "Node.js 20.19 or newer with npm is needed to build the web app and was not found on the PATH."
-    say "Install it (Debian: apt-get install nodejs npm; macOS: brew install node; any: https://nodejs.org) and run the command again."
+    log "Node.js 20.19 or newer with npm is needed to build the web app and was not found on the PATH."
+    log "Install it (Debian: apt-get install nodejs npm; macOS: brew install node; any: https://nodejs.org) and run the command again."
     exit 3
   fi
   if ! node -e 'const [a, b] = process.versions.node.split("."); process.exit(a > 20 || (a == 20 && b >= 19) ? 0 : 1)'; then
-    say "Node.js $(node --version) is too old: 20.19 or newer is needed."
+    log "Node.js $(node --version) is too old: 20.19 or newer is needed."
     exit 3
   fi
 }
 
-hash_of() { # of the names and contents of files and folders
+hash_of() { # hashes the names and contents of files and directories
   find "$@" -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-40
 }
 
-# What vite needs is installed for a build; the test tools come only when tests run.
+# A build installs only the production dependencies; test tools are installed when tests run.
 install() { # all | build
   local level=$1 wanted stamp=node_modules/.weir-installed have
   wanted="$(hash_of package-lock.json .npmrc)"
   have="$(cat "$stamp" 2>/dev/null || true)"
   if [ "$have" = "$wanted all" ] || [ "$have" = "$wanted $level" ]; then return; fi
-  say "installing packages (npm ci)"
+  log "installing packages (npm ci)"
   local options=(--no-audit --no-fund --loglevel=error)
   [ "$level" = all ] || options+=(--omit=dev)
   if ! npm ci "${options[@]}" 2>&1 | head -30 >&2; then
-    say "npm ci failed. It fetches the packages of package-lock.json: check the network and the npm registry that is configured."
+    log "npm ci failed. It fetches the packages of package-lock.json: check the network and the npm registry that is configured."
     exit 4
   fi
   printf '%s %s' "$wanted" "$level" >"$stamp"
@@ -48,7 +48,7 @@ build() {
   if [ "$(cat dist/.inputs 2>/dev/null || true)" != "$inputs" ]; then
     require_node
     install build
-    say "building"
+    log "building"
     rm -rf dist
     NODE_ENV=production node node_modules/vite/bin/vite.js build --logLevel warn >&2
     node scripts/precompress.mjs dist
@@ -67,7 +67,7 @@ pictures() {
   if [ "$(cat dist-pictures/.inputs 2>/dev/null || true)" != "$inputs" ]; then
     require_node
     install build
-    say "building the script that draws pictures"
+    log "building the report image renderer"
     NODE_ENV=production node node_modules/vite/bin/vite.js build -c vite.pictures.config.ts --logLevel warn >&2
     cp $fonts/inter/600SemiBold/Inter_600SemiBold.ttf dist-pictures
     # The Open Font License requires its text beside each font.
@@ -89,7 +89,7 @@ notebook() {
   if [ "$(cat dist-notebook/.inputs 2>/dev/null || true)" != "$inputs" ]; then
     require_node
     install build
-    say "building the script that reads notebooks"
+    log "building the notebook document script"
     NODE_ENV=production node node_modules/vite/bin/vite.js build -c vite.notebook.config.ts --logLevel warn >&2
     printf '%s' "$inputs" >dist-notebook/.inputs
   fi
@@ -110,16 +110,16 @@ run_tests() {
 }
 
 case "${1:-}" in
-  build) build "${2:?folder}" ;;
-  pictures) pictures "${2:?folder}" ;;
-  notebook) notebook "${2:?folder}" ;;
+  build) build "${2:?directory}" ;;
+  pictures) pictures "${2:?directory}" ;;
+  notebook) notebook "${2:?directory}" ;;
   install)
     require_node
     install all
     ;;
   test) run_tests ;;
   *)
-    say "usage: build.sh build DIR | pictures DIR | notebook DIR | test | install"
+    log "usage: build.sh build DIR | pictures DIR | notebook DIR | test | install"
     exit 2
     ;;
 esac

@@ -1,10 +1,10 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 
-/** Chunks that a dashboard page needs; `boot.js` asks for them before the app itself has been parsed. */
+/** Chunks that a dashboard page needs; `boot.js` preloads them before the app has been parsed. */
 const DASHBOARD_MODULES = ['/features/dashboards/DashboardPage', '/features/charts/engine'];
 
-/** Writes preloads into index.html that only the finished bundle knows the names of. */
+/** Adds preloads to index.html for files whose hashed names are known only after bundling. */
 function preloads(): Plugin {
   return {
     name: 'weir-preloads',
@@ -54,14 +54,15 @@ export default defineConfig({
     sourcemap: false,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // All of it is smaller than one picture, and one request.
+    // The CSS is small, so serve it in one request.
     cssCodeSplit: false,
     rolldownOptions: {
       output: {
-        // One chunk for what every page shares: a dozen of a few hundred bytes each would cost a request apiece.
+        // One chunk for the code that all pages share; otherwise a dozen tiny chunks would each cost a
+        // request.
         codeSplitting: {
           groups: [
-            // What every chart needs of ECharts, in one file; rare charts and pictures bring their own parts.
+            // The core of ECharts. Rare chart types and the SVG renderer are in separate chunks.
             {
               name: 'echarts',
               test: /node_modules\/(tslib\/|zrender\/lib\/(?!svg)|echarts\/lib\/(?!chart\/(boxplot|funnel|map|sankey|treemap)|(coord|component)\/calendar|component\/(geo|helper\/MapDraw)|coord\/geo\/(?!parseGeoJson|Region)|renderer\/installSVG))/,

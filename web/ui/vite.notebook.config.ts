@@ -2,17 +2,21 @@ import { defineConfig } from 'vite';
 
 const SHORT_TEXT = '_strBuffer.length / 3';
 
-/** Yjs writes short texts byte by byte, which takes the server most of the time: nothing compiles the script there. */
+/**
+ * Makes Yjs encode all strings with TextEncoder. Its byte-by-byte path for short strings is slow on the
+ * server, where scripts are interpreted.
+ */
 const wholeTexts = {
   name: 'whole-texts',
   transform(code: string, id: string) {
     if (!/lib0\/encoding\.js/.test(id)) return null;
-    if (!code.includes(SHORT_TEXT)) throw new Error(`${id} has changed: see how it writes texts now.`);
+    if (!code.includes(SHORT_TEXT))
+      throw new Error(`${id} has changed: check how it encodes strings and update this plugin.`);
     return { code: code.replace(SHORT_TEXT, '0'), map: null };
   },
 };
 
-/** What the app knows of notebooks that several people write at once, as one script for the server. */
+/** Bundles the collaborative notebook document as one script for the Java server. */
 export default defineConfig({
   publicDir: false,
   plugins: [wholeTexts],

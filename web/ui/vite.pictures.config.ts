@@ -1,6 +1,6 @@
 import { defineConfig } from 'vite';
 
-/** The chart code of the app as one script for a program without a browser: pictures of reports look as the page does. */
+/** Bundles the chart code as one script for the Java server, so that report images match the web page. */
 export default defineConfig({
   publicDir: false,
   define: { 'process.env.NODE_ENV': '"production"' },

@@ -35,7 +35,7 @@ const PAGES = {
 
 const EVERYTHING = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
-/** Serious findings of axe by these of its rules, each with where it is. */
+/** Returns the serious axe violations of the given rules, with their locations. */
 async function findings(page, rules = EVERYTHING) {
   await page.evaluate(AXE);
   // Without resultTypes, axe also works out a selector for every element that passes.
@@ -53,7 +53,7 @@ async function findings(page, rules = EVERYTHING) {
 }
 
 const PHONE = { width: 320, height: 640 };
-/** A screen of 1440 px at 200 %. */
+/** A 1440 px screen at 200 % zoom. */
 const ZOOMED = { width: 720, height: 450 };
 const DESK = { width: 1440, height: 900 };
 
@@ -61,7 +61,7 @@ describe('accessibility', () => {
   const open = browserForTests();
 
   for (const [name, { path, ready, signedIn = true }] of Object.entries(PAGES)) {
-    test(`${name}: nothing is cut off sideways, and axe finds nothing serious in either theme`, async () => {
+    test(`${name}: has no horizontal overflow and no serious axe violations in either theme`, async () => {
       const page = await open(path, { ...PHONE, signedIn });
       await ready(page);
       for (const size of [PHONE, ZOOMED]) {
@@ -73,7 +73,7 @@ describe('accessibility', () => {
       await page.setViewportSize(DESK);
       await picture(page, `${name}-light`);
       assert.deepEqual(await findings(page), []);
-      // The other theme has other colours, and the same page: these are the rules that look at colours.
+      // The dark theme changes only colors, so check only the color rules.
       await page.emulateMedia({ colorScheme: 'dark' });
       await picture(page, `${name}-dark`);
       assert.deepEqual(await findings(page, ['color-contrast', 'link-in-text-block']), [], 'dark');
@@ -86,7 +86,7 @@ describe('accessibility', () => {
     });
   }
 
-  test('an open filter is clean, too', async () => {
+  test('an open filter has no serious axe violations', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     await page.getByRole('button', { name: /^Departure/ }).click();
@@ -94,7 +94,7 @@ describe('accessibility', () => {
     assert.deepEqual(await findings(page), []);
   });
 
-  test('with reduced motion nothing moves', async () => {
+  test('nothing is animated with reduced motion', async () => {
     const page = await open('/d/on-time');
     const moving = await page.evaluate(() => document.getAnimations().length);
     assert.equal(moving, 0);

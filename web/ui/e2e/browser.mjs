@@ -1,4 +1,4 @@
-// A real Chromium against a running Weir: WEIR_URL and WEIR_TOKEN say where and who.
+// Drives a real Chromium against the running Weir at WEIR_URL, authenticated with WEIR_TOKEN.
 import { mkdirSync } from 'node:fs';
 import { after, afterEach, before } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
@@ -19,14 +19,14 @@ const FLAGS = [
 
 const TIMEOUT_MILLIS = 120_000;
 
-/** Those that run, by what they were started with. They end after the last test. */
+/** Running browsers by launch options. They are closed after the last test. */
 const browsers = new Map();
 after(() => Promise.all([...browsers.values()].map((browser) => browser.close())));
 
 /**
- * A browser for a suite, shared with all that want the same one. Answers what makes pages in it, which a test's end closes.
- *
- * `flags` are more options of Chromium. Its home folder, where it finds whom else to trust, is `home`.
+ * Provides a browser to a suite, shared among suites with the same options. Returns a function that opens
+ * pages, which are closed when the test ends. `flags` are additional Chromium options, and `home` is the home
+ * directory with its certificate database.
  */
 export function browserForTests({ flags = [], home = process.env.HOME } = {}) {
   let browser;
@@ -44,7 +44,10 @@ export function browserForTests({ flags = [], home = process.env.HOME } = {}) {
   });
   afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 
-  /** A page of a fresh profile, signed in unless `signedIn` is false, at no address when `path` is null. Its errors are in `page.problems`. */
+  /**
+   * Opens `path` (a blank page if null) in a fresh profile, signed in unless `signedIn` is false. Page errors
+   * are collected in `page.problems`.
+   */
   return async function open(
     path,
     { theme = 'light', width = 1440, height = 900, signedIn = true, ...options } = {},
@@ -54,12 +57,12 @@ export function browserForTests({ flags = [], home = process.env.HOME } = {}) {
       colorScheme: theme,
       locale: 'en-GB',
       timezoneId: 'Europe/Berlin',
-      // Without a graphics card each frame of an animation takes processor time from the tests.
+      // Without a GPU, every animation frame takes CPU time from the tests.
       reducedMotion: 'reduce',
       ...options,
     });
     if (signedIn) await context.request.post(`${url}/api/v1/session`, { data: { token } });
-    // Long, because a slow machine is no failure; what never comes still is one.
+    // A generous timeout, so that a slow machine does not fail tests.
     context.setDefaultTimeout(TIMEOUT_MILLIS);
     const page = await context.newPage();
     page.problems = [];
@@ -86,14 +89,14 @@ export async function eventually(read, isWanted) {
 
 const SCREENS = new URL('./screens/', import.meta.url).pathname;
 
-/** Keeps a picture to look at, when `WEIR_SCREENS` is set. */
+/** Saves a screenshot if `WEIR_SCREENS` is set. */
 export async function picture(page, name) {
   if (!process.env.WEIR_SCREENS) return;
   mkdirSync(SCREENS, { recursive: true });
   await page.screenshot({ path: `${SCREENS}${name}.png` });
 }
 
-/** Waits until every chart of the dashboard has data and, where it is a drawing, is drawn. */
+/** Waits until every chart of the dashboard has loaded and rendered. */
 export async function allDrawn(page) {
   await page.waitForFunction(() => {
     const cards = [...document.querySelectorAll('.chart-card')];

@@ -5,10 +5,10 @@ import { allDrawn, browserForTests, url } from './browser.mjs';
 const SCRIPT_BYTES_MAX = 800_000;
 const REQUESTS_MAX = 25;
 
-describe('budget of a dashboard in a cold browser', () => {
+describe('load budget of a dashboard with a cold cache', () => {
   const open = browserForTests();
 
-  test('few requests, little script', async () => {
+  test('stays within the request and script size limits', async () => {
     const page = await open(null);
     const requests = [];
     page.on('requestfinished', (request) => requests.push(request));
@@ -22,7 +22,7 @@ describe('budget of a dashboard in a cold browser', () => {
       })),
     );
     const script = sizes.filter((s) => s.type === 'script').reduce((sum, s) => sum + s.bytes, 0);
-    // Told, not asserted: a busy machine is no defect of the page.
+    // Log the time without asserting it, because it depends on the machine's load.
     console.log(
       `${requests.length} requests, ${Math.round(script / 1000)} kB of script, all drawn ${Math.round(drawn)} ms after navigation`,
     );

@@ -14,7 +14,7 @@ const api = (path, init = {}) =>
 const drawn = (page) => page.locator('.builder-preview .chart[data-drawn="true"]').waitFor();
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
-describe('a dashboard made in the browser', () => {
+describe('a dashboard built in the browser', () => {
   const open = browserForTests();
   after(() => api(slug, { method: 'DELETE' }));
 
@@ -31,7 +31,7 @@ describe('a dashboard made in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('gets a chart, a filter, a tab and other places, by keyboard too', async () => {
+  test('gets a chart, a filter, a tab and a new layout, also by keyboard', async () => {
     const page = await open(`/d/${slug}`);
     await allDrawn(page);
     await page.getByRole('link', { name: 'Edit' }).click();
@@ -72,7 +72,7 @@ describe('a dashboard made in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('goes back to a version that was saved, and forward again', async () => {
+  test('restores a saved version, and then the newer one', async () => {
     const page = await open(`/d/${slug}`);
     await allDrawn(page);
     const restore = async (choose) => {
@@ -95,7 +95,7 @@ describe('a dashboard made in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('is not lost when two people save it', async () => {
+  test('resolves a conflict when two users save it', async () => {
     const page = await open(`/d/${slug}/edit`);
     await page.getByLabel('Title of the dashboard').fill(`${title}!`);
     const { resource } = await (await api(slug)).json();
@@ -110,7 +110,7 @@ describe('a dashboard made in the browser', () => {
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
   });
 
-  test('keeps what was not saved when the page is closed', async () => {
+  test('restores unsaved changes after the page is closed', async () => {
     const page = await open(`/d/${slug}/edit`);
     await page.getByLabel('Title of the dashboard').fill('Not saved');
     page.on('dialog', (dialog) => dialog.accept());
@@ -124,7 +124,7 @@ describe('a dashboard made in the browser', () => {
     );
   });
 
-  test('comes back from its YAML', async () => {
+  test('round-trips through YAML', async () => {
     const page = await open(`/d/${slug}`);
     await allDrawn(page);
     await button(page, 'Menu of this dashboard').click();
@@ -146,7 +146,7 @@ describe('a dashboard made in the browser', () => {
     assert.equal(await page.locator('.chart-card').count(), 2);
   });
 
-  test('is refused for one that a file keeps, which can be copied', async () => {
+  test('is read-only if managed by a file, but can be copied', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     assert.equal(await page.getByRole('link', { name: 'Edit' }).count(), 0);

@@ -48,7 +48,7 @@ describe('console', () => {
     await picture(page, 'console-100000-light');
   });
 
-  test('underlines an error where it is, before and after running', async () => {
+  test('underlines an error at its position, before and after running', async () => {
     const page = await open(at('SELECT origin,\n       delayy\nFROM flights'));
     await page.locator('.cm-lintRange-error').waitFor();
     assert.equal(await page.locator('.cm-lintRange-error').innerText(), 'delayy');
@@ -63,7 +63,7 @@ describe('console', () => {
     await page.locator('.cm-lintRange-error').waitFor({ state: 'detached' });
   });
 
-  test('ends a line with Enter, and runs several statements or what is selected', async () => {
+  test('inserts a newline on Enter, and runs a script or the selection', async () => {
     const page = await open(at(''));
     await editor(page).click();
     await page.keyboard.type('SELECT 1 AS c');
@@ -105,7 +105,7 @@ describe('console', () => {
     await picture(page, 'console-complete-light');
   });
 
-  test('saves a query, and puts the chart of its result onto a dashboard in two clicks', async () => {
+  test('saves a query, and adds a chart of its result to a dashboard in two clicks', async () => {
     const page = await open(at('SELECT origin, count(*) AS flights FROM flights GROUP BY 1 LIMIT 5'));
     await page.getByRole('button', { name: 'Save', exact: true }).click();
     const form = page.getByRole('dialog', { name: 'Save the query' });
@@ -133,7 +133,7 @@ describe('console', () => {
     await page.request.delete(`${url}/api/v1/saved-queries/${id}`, { headers });
   });
 
-  test('keeps tabs and what was written across a reload', async () => {
+  test('retains tabs and their text across a reload', async () => {
     const page = await open(at('SELECT 42 AS answer'));
     await page.waitForURL(/\/sql\/(?!new)/);
     await page.reload();
@@ -154,7 +154,7 @@ describe('console', () => {
     await picture(page, 'console-explain-light');
   });
 
-  test('looks right in the dark', async () => {
+  test('renders in the dark theme', async () => {
     const page = await open(
       at(
         '-- Busiest routes\nSELECT origin, destination, count(*) AS flights\nFROM flights\nGROUP BY ALL\nORDER BY flights DESC',

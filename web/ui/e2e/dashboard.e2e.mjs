@@ -9,7 +9,7 @@ const figure = (page, name) => card(page, name).locator('.big-number b').innerTe
 describe('dashboard', () => {
   const open = browserForTests();
 
-  test('draws every chart, and says how fresh they are', async () => {
+  test('renders every chart and shows the freshness of the data', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     assert.equal(await page.locator('.chart-card').count(), 10);
@@ -18,7 +18,7 @@ describe('dashboard', () => {
       await page.getByTestId('freshness').innerText(),
       /Data as of .* · \d+ of 10 from cache · [\d.]+ core-s/,
     );
-    // A canvas with one colour would be an empty one.
+    // A canvas with a single color would be blank.
     const colours = await page.locator('.chart').evaluateAll((charts) =>
       charts.map((chart) => {
         const seen = new Set();
@@ -55,7 +55,7 @@ describe('dashboard', () => {
     assert.match(await download('Menu of this dashboard', 'Print or PDF'), /^%PDF-/);
   });
 
-  test('answers from the cache when asked again, and past it on demand', async () => {
+  test('uses the cache on reload, and bypasses it on refresh', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     await page.reload();
@@ -71,7 +71,7 @@ describe('dashboard', () => {
     await picture(page, 'dashboard-details-light');
   });
 
-  test('a filter narrows every chart and stands in the address', async () => {
+  test('a filter applies to every chart and is stored in the URL', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     await page.getByRole('button', { name: /^Origin/ }).click();
@@ -93,7 +93,7 @@ describe('dashboard', () => {
     );
   });
 
-  test('a range and days narrow, too, and nothing left is said in words', async () => {
+  test('number and date ranges filter too, and an empty result is explained', async () => {
     const page = await open('/d/on-time');
     await page.getByRole('button', { name: /^Distance/ }).click();
     await page.getByLabel('Distance: from').fill('4900');
@@ -110,7 +110,7 @@ describe('dashboard', () => {
     await picture(page, 'dashboard-empty-light');
   });
 
-  test('a click on a bar cross-filters, Escape takes it back', async () => {
+  test('a click on a bar cross-filters, and Escape clears the filter', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     const box = await card(page, 'late-by-origin').locator('.chart').boundingBox();
@@ -125,7 +125,7 @@ describe('dashboard', () => {
     await page.waitForFunction(() => !window.location.search.includes('f.origin'));
   });
 
-  test('a chart can be read as a table', async () => {
+  test('a chart can be viewed as a table', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     await card(page, 'late-by-origin').locator('.chart').focus();
@@ -134,7 +134,7 @@ describe('dashboard', () => {
     assert.ok((await card(page, 'late-by-origin').getByRole('row').count()) > 10);
   });
 
-  test('a failing chart says why in its place, and the others go on', async () => {
+  test('a failing chart shows its error without affecting the others', async () => {
     const page = await open('/d/on-time?asof=2001-01-01T00:00:00Z');
     await page.waitForFunction(
       () => document.querySelectorAll('.chart-card .error-note, .chart-card .note').length === 10,
@@ -142,12 +142,12 @@ describe('dashboard', () => {
     await picture(page, 'dashboard-failed-light');
   });
 
-  test('a dashboard that is not there is said so', async () => {
+  test('a missing dashboard shows an error', async () => {
     const page = await open('/d/nothing-here');
     await page.getByRole('alert').getByText('RESOURCE_NOT_FOUND').waitFor();
   });
 
-  test('the favourite star is kept', async () => {
+  test('a favorite is persisted', async () => {
     const page = await open('/d/on-time');
     await page.getByRole('button', { name: 'Add to favourites' }).click();
     await page
@@ -158,7 +158,7 @@ describe('dashboard', () => {
     await page.getByRole('button', { name: 'Add to favourites' }).waitFor();
   });
 
-  test('the dark theme is there from the first paint', async () => {
+  test('the dark theme applies from the first paint', async () => {
     const page = await open('/d/on-time', { theme: 'dark' });
     await allDrawn(page);
     assert.equal(

@@ -5,17 +5,17 @@ import { browserForTests, picture, token, url } from './browser.mjs';
 
 const headers = { Authorization: `Bearer ${token}` };
 
-/** A site of somebody else, on a port of this machine. */
+/** Serves a third-party site on a local port. */
 async function otherSite(html) {
   const server = createServer((_, answer) => answer.setHeader('Content-Type', 'text/html').end(html()));
   await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
   return { address: `http://127.0.0.1:${server.address().port}`, close: () => server.close() };
 }
 
-describe('a dashboard on another site', () => {
+describe('an embedded dashboard', () => {
   const open = browserForTests();
 
-  test('is shown by the sites that were named, and by no others', async () => {
+  test('is shown only by the allowed sites', async () => {
     const page = await open(null, { signedIn: false });
     const role = { members: [], grants: [{ object: '*', privileges: ['SELECT'] }] };
     await page.request.put(`${url}/api/v1/roles/guests`, { headers, data: role });
@@ -30,7 +30,7 @@ describe('a dashboard on another site', () => {
         headers,
         data: { role: 'guests', sites: [site.address], lifetimeSeconds: 600 },
       });
-      // The server's own address may be another one from here.
+      // The server's configured URL may differ from the URL that the test uses.
       frame = url + new URL((await made.json()).url).pathname;
 
       await page.goto(site.address);

@@ -10,7 +10,7 @@ const focused = (page) =>
 describe('keyboard only', () => {
   const open = browserForTests();
 
-  test('goes everywhere by letters', async () => {
+  test('navigates to every section with shortcuts', async () => {
     const page = await open('/');
     await page.getByRole('heading', { name: 'Home' }).waitFor();
     for (const [letter, path] of [
@@ -33,7 +33,7 @@ describe('keyboard only', () => {
     await page.getByRole('dialog', { name: 'Keyboard' }).waitFor({ state: 'detached' });
   });
 
-  test('finds a column by the palette', async () => {
+  test('finds a column with the command palette', async () => {
     const page = await open('/');
     await page.getByRole('heading', { name: 'Home' }).waitFor();
     await page.keyboard.press('Control+k');
@@ -44,7 +44,7 @@ describe('keyboard only', () => {
     await page.waitForURL(/\/catalog\/default\/flights/);
   });
 
-  test('reaches, filters and walks a dashboard', async () => {
+  test('opens, filters and navigates a dashboard', async () => {
     const page = await open('/d/on-time');
     await allDrawn(page);
     await page.keyboard.press('Tab');
@@ -71,7 +71,7 @@ describe('keyboard only', () => {
     await page.waitForURL((now) => now.href !== before);
   });
 
-  test('works the console without a mouse', async () => {
+  test('operates the console without a mouse', async () => {
     const page = await open('/sql/new?sql=SELECT%201%20AS%20one');
     await page.locator('.cm-content').waitFor();
     await page.keyboard.press('Control+Enter');

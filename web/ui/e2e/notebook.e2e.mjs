@@ -25,7 +25,7 @@ async function write(page, name, text) {
   await cell(page, name).locator('.cm-content').fill(text);
 }
 
-describe('a notebook written in the browser', () => {
+describe('a notebook edited in the browser', () => {
   const open = browserForTests();
   after(() => api(slug, { method: 'DELETE' }));
 
@@ -68,7 +68,7 @@ describe('a notebook written in the browser', () => {
     await button(last(page), 'Parameter').click();
     await page.getByRole('textbox', { name: '$value_1' }).waitFor();
 
-    // What was made from another statement says so.
+    // A result is marked as out of date when its SQL changes.
     await write(
       page,
       'by-airport',
@@ -84,14 +84,14 @@ describe('a notebook written in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('keeps its results, and its cells move by mouse and keyboard', async () => {
+  test('retains its results, and its cells move by mouse and keyboard', async () => {
     const page = await open(`/n/${slug}`, { theme: 'dark' });
     await cell(page, 'query').getByRole('cell', { name: '3,000,000' }).waitFor();
     const [first, second, chart, words] = await names(page);
     await cell(page, second).focus();
     await page.keyboard.press('Alt+ArrowUp');
     await page.waitForFunction((id) => document.querySelector('article').id === id, second);
-    // The drag begins with the first move, before the page scrolls to where it ends.
+    // The drag starts with the first move, before the page scrolls to the drop target.
     const grip = page.locator(`#${words} .grip`);
     await grip.hover();
     await page.mouse.down();
@@ -103,7 +103,7 @@ describe('a notebook written in the browser', () => {
     assert.deepEqual(await names(page), [words, second, first, chart]);
     await picture(page, 'notebook-edit-dark');
 
-    // With its chart, and back.
+    // Removing a query also removes its chart, and undo restores both.
     await cell(page, first).focus();
     await page.keyboard.press('d');
     await page.keyboard.press('d');
@@ -115,7 +115,7 @@ describe('a notebook written in the browser', () => {
     await saved((now) => now.cells.length === 4 && now.cells[0].name === words);
   });
 
-  test('is found by what is in it, nearly as it is written', async () => {
+  test('is found by a fuzzy search of its content', async () => {
     const page = await open('/');
     await page.getByRole('main').waitFor();
     await page.keyboard.press('Control+k');
@@ -131,7 +131,7 @@ describe('a notebook written in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('has what two people write at the same time', async () => {
+  test('merges concurrent edits of two users', async () => {
     const page = await open(`/n/${slug}`);
     await write(page, 'query', 'SELECT 1 AS mine');
     const theirs = await saved((now) => now.cells.some((one) => one.sql === 'SELECT 1 AS mine'));
@@ -150,7 +150,7 @@ describe('a notebook written in the browser', () => {
     assert.ok(await refusal.isVisible(), 'the refusal went when the cursor moved');
   });
 
-  test('shows each letter to everybody who is there, and who that is', async () => {
+  test('shows each keystroke and its author to all collaborators', async () => {
     const pages = [await open(`/n/${slug}`), await open(`/n/${slug}`, { theme: 'dark' })];
     for (const page of pages) {
       await cell(page, 'query').locator('.writable').click();
@@ -166,14 +166,14 @@ describe('a notebook written in the browser', () => {
     await one.getByRole('img', { name: /^Also here/ }).waitFor();
     await picture(one, 'notebook-together-light');
     await picture(other, 'notebook-together-dark');
-    // Only what this page did.
+    // Undo reverts only this page's edits.
     await one.keyboard.press('Control+z');
     await cell(other, 'query').getByText('-- by one').waitFor({ state: 'detached' });
     await cell(other, 'query').getByText('-- by the other').waitFor();
     for (const page of pages) assert.deepEqual(page.problems, []);
   });
 
-  test('is talked about by its cells', async () => {
+  test('has comment threads on its cells', async () => {
     const page = await open(`/n/${slug}`);
     await button(page, 'Comment on query').click();
     await page.keyboard.type('Is that all, @adm');
@@ -192,7 +192,7 @@ describe('a notebook written in the browser', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('comes from Jupyter without what its outputs would do', async () => {
+  test('is imported from Jupyter without running its outputs', async () => {
     const page = await open('/n');
     const file = {
       nbformat: 4,
@@ -224,7 +224,7 @@ describe('a notebook written in the browser', () => {
     assert.equal((await api(`${slug}-2`)).status, 404);
   });
 
-  test('is read-only when a file keeps it, and can be copied', async () => {
+  test('is read-only if managed by a file, but can be copied', async () => {
     const page = await open('/n/evening-delays');
     await page.getByText('read-only, kept as a file').waitFor();
     assert.equal(await page.locator('.add-cell').count(), 0);

@@ -31,7 +31,7 @@ describe('catalog', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('reads a table as it was', async () => {
+  test('queries a table at a snapshot', async () => {
     const page = await open('/catalog/default/flights/snapshots');
     await page
       .getByRole('row')
@@ -44,7 +44,7 @@ describe('catalog', () => {
     await page.locator('.ag-cell').first().waitFor();
   });
 
-  test('is described where it stands', async () => {
+  test('edits a description in place', async () => {
     const page = await open('/catalog/default/flights', { theme: 'dark' });
     const edit = page.getByRole('button', { name: 'Edit flights' });
     const say = async (owner, tags) => {
@@ -67,7 +67,7 @@ describe('catalog', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('says what is not there', async () => {
+  test('reports a missing table', async () => {
     const page = await open('/catalog/default/fligths');
     await page.getByRole('alert').getByText('TABLE_NOT_FOUND').waitFor();
   });
@@ -76,7 +76,7 @@ describe('catalog', () => {
 describe('notebook', () => {
   const open = browserForTests();
 
-  test('is read, and its queries run on demand', async () => {
+  test('is displayed, and its queries run on demand', async () => {
     const page = await open('/n');
     await page.getByRole('link', { name: 'Why are evenings late?' }).click();
     await page.getByRole('heading', { name: 'Why are evenings late?', level: 2 }).waitFor();
@@ -92,7 +92,7 @@ describe('notebook', () => {
 describe('activity', () => {
   const open = browserForTests();
 
-  test('lists what ran, with its profile beside', async () => {
+  test('lists queries with their profiles', async () => {
     const page = await open('/d/on-time');
     await page.locator('.chart-card[data-cache]').first().waitFor();
     await page.goto(`${url}/activity`);
@@ -111,7 +111,7 @@ describe('activity', () => {
 describe('home', () => {
   const open = browserForTests();
 
-  test('leads back to what was used', async () => {
+  test('links to recently used items', async () => {
     const page = await open('/');
     await page
       .getByRole('main')

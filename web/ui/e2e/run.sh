@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Tests the web app in a real Chromium against a running Weir, by default with all that examples/flights needs.
+# Tests the web app in a real Chromium against a running Weir, which must have examples/flights applied.
 #   WEIR_URL=http://127.0.0.1:7400 WEIR_TOKEN=… web/ui/e2e/run.sh [FILE…]
-#   WEIR_SCREENS=1 also keep pictures of the pages, in e2e/screens
-#   WEIR_CA=FILE   also trust the authority with this certificate (PEM), in the tests that ask for it
+#   WEIR_SCREENS=1 also save screenshots in e2e/screens
+#   WEIR_CA=FILE   also trust this CA certificate (PEM) in the tests that opt in
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-: "${WEIR_URL:?WEIR_URL is where Weir answers, as http://127.0.0.1:7400}"
-: "${WEIR_TOKEN:?WEIR_TOKEN is a token, as ./weir token prints it}"
+: "${WEIR_URL:?set WEIR_URL to the URL of Weir, such as http://127.0.0.1:7400}"
+: "${WEIR_TOKEN:?set WEIR_TOKEN to the output of ./weir token}"
 
-find_first() { # find_first COMMAND…: where the first of them that there is lies
+find_first() { # find_first COMMAND…: prints the path of the first command that exists
   local name
   for name in "$@"; do
     if [ -n "$name" ] && command -v "$name"; then return; fi
@@ -17,7 +17,7 @@ find_first() { # find_first COMMAND…: where the first of them that there is li
   return 1
 }
 
-need() { # need PACKAGE COMMAND…: the same; Debian's package is installed where that needs no asking
+need() { # need PACKAGE COMMAND…: like find_first, but installs the Debian package if running as root
   local package="$1"
   shift
   if find_first "$@"; then return; fi
@@ -31,13 +31,13 @@ need() { # need PACKAGE COMMAND…: the same; Debian's package is installed wher
   fi
 }
 
-# The headless shell needs a third less processor time than the whole browser.
+# The headless shell needs a third less CPU time than the full browser.
 WEIR_CHROMIUM="$(need chromium-headless-shell "${WEIR_CHROMIUM:-}" chromium-headless-shell chromium chromium-browser google-chrome)"
 export WEIR_CHROMIUM WEIR_URL WEIR_TOKEN PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1
 
 if [ -n "${WEIR_CA:-}" ]; then
   certutil="$(need libnss3-tools certutil)"
-  # Chromium trusts whom the database in its user's home names: a home of its own, so that nobody else does.
+  # Chromium reads trusted CAs from its home directory. Use a temporary home, so that no other program trusts this CA.
   WEIR_TRUST="$(mktemp -d)"
   trap 'rm -rf "$WEIR_TRUST"' EXIT
   mkdir -p "$WEIR_TRUST/.pki/nssdb"
@@ -53,7 +53,7 @@ if [ "$#" -gt 0 ]; then
   exit
 fi
 
-# All of them: in two halves at once, since one browser keeps one processor busy.
+# Run all files in two parallel halves, because one browser saturates one CPU.
 first="$(mktemp)"
 status=0
 run e2e/[a-c]*.e2e.mjs >"$first" 2>&1 &

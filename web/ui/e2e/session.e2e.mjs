@@ -5,7 +5,7 @@ import { browserForTests, picture, token, url } from './browser.mjs';
 describe('session', () => {
   const open = browserForTests();
 
-  test('a link signs in, and the token leaves the address', async () => {
+  test('a link signs in, and the token is removed from the URL', async () => {
     const page = await open(`/login?next=${encodeURIComponent('/catalog')}#token=${token}`, {
       signedIn: false,
     });
@@ -16,7 +16,7 @@ describe('session', () => {
     assert.ok(!page.url().includes(token), 'the history does not keep it either');
   });
 
-  test('without a session every page leads to the form, and back after signing in', async () => {
+  test('without a session every page redirects to the sign-in form, and back afterwards', async () => {
     const page = await open('/d?x=1', { signedIn: false });
     await page.waitForURL(/\/login\?next=/);
     await picture(page, 'login-light');

@@ -20,7 +20,7 @@ const query = async (sql) => {
   return (await rows.json()).rows;
 };
 
-/** A sheet as spreadsheets of three countries save it: in Windows-1252, Shift_JIS (written in base 64 here) and UTF-8. */
+/** One sheet as spreadsheets in three locales save it: in Windows-1252, Shift_JIS (base64 here) and UTF-8. */
 const SHEETS = {
   german: {
     cities: ['Köln', 'Fürth'],
@@ -44,7 +44,7 @@ const SHEETS = {
   },
 };
 
-/** Drops a file on the page, as from a folder of the desktop. */
+/** Simulates dropping a file onto the page. */
 async function drop(page, fileName, bytes) {
   const files = await page.evaluateHandle(
     ([name, base64]) => {
@@ -60,14 +60,14 @@ async function drop(page, fileName, bytes) {
   }
 }
 
-describe('a spreadsheet that is dropped', () => {
+describe('a dropped spreadsheet', () => {
   const open = browserForTests();
 
   for (const [country, { cities, bytes }] of Object.entries(SHEETS)) {
     const table = `${country}_${Date.now()}`;
     after(() => query(`DROP TABLE IF EXISTS ${table}`));
 
-    test(`is read right when it is ${country}`, async () => {
+    test(`is parsed correctly when it is ${country}`, async () => {
       const page = await open('/catalog');
       await page.getByLabel('File to load').waitFor({ state: 'attached' });
       await drop(page, `${table}.csv`, bytes);
@@ -84,16 +84,16 @@ describe('a spreadsheet that is dropped', () => {
   }
 });
 
-describe('a file into a table', () => {
+describe('loading a file into a table', () => {
   const open = browserForTests();
   after(() => query(`DROP TABLE ${name}`));
 
-  test('makes one with other names and types, after a question is settled', async () => {
+  test('creates a table with other names and types, after an ambiguity is resolved', async () => {
     const page = await open('/catalog');
     await page
       .getByLabel('File to load')
       .setInputFiles(csv('id;Full name;born\n1;Ada;10/12/1815\n2;Grace;09/12/1906\n'));
-    // Both days may be months as well.
+    // Both dates are ambiguous: the day could also be the month.
     await page.getByRole('alert').getByText('dateFormat=dmy').waitFor();
     await picture(page, 'upload-light');
     await page.getByRole('combobox', { name: 'Dates' }).selectOption('dmy');
@@ -110,7 +110,7 @@ describe('a file into a table', () => {
     assert.deepEqual(page.problems, []);
   });
 
-  test('adds rows to the one that is open, and says what was left out', async () => {
+  test('appends rows to the open table, and reports rejected rows', async () => {
     const page = await open(`/catalog/default/${name}`, { theme: 'dark', width: 390 });
     await page
       .getByLabel('File to load')

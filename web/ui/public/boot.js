@@ -1,11 +1,11 @@
-// Runs before the first paint: sets the theme, so that nothing flashes, and asks early for what the page
-// at this address will need. A file of its own because the content security policy allows no inline script.
+// Runs before the first paint: sets the theme, to avoid a flash, and preloads the data and code of the
+// requested page. It is a separate file because the content security policy forbids inline scripts.
 (() => {
   let choice = 'system';
   try {
     choice = localStorage.getItem('weir.theme') || 'system';
   } catch {
-    // Storage is closed to us: the system's theme is right.
+    // Storage is unavailable: use the system theme.
   }
   const dark =
     choice === 'dark' || (choice === 'system' && matchMedia('(prefers-color-scheme: dark)').matches);

@@ -1,5 +1,5 @@
-// Writes src/api/schema.ts from the OpenAPI document of the REST API; `--check` only compares.
-// An own generator of a page: the usual ones need the compiler API that TypeScript 7 no longer has.
+// Generates src/api/schema.ts from the OpenAPI document of the REST API; `--check` only compares.
+// The usual generators need the compiler API, which TypeScript 7 no longer has.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 
 const source = new URL('../../../docs/reference/openapi.json', import.meta.url);
@@ -62,14 +62,14 @@ function operation(path, method, item, shared) {
     return `{ ${list.map((p) => `${key(p.name)}${optional}: ${typeOf(p.schema)}`).join('; ')} }`;
   };
   const good = Object.entries(item.responses ?? {}).find(([status]) => /^2/.test(status))?.[1];
-  const answer = json(good?.content);
+  const response = json(good?.content);
   const body = json(item.requestBody?.content);
   return [
     `  '${method.toUpperCase()} ${path.slice(BASE.length)}': {`,
     `    path: ${inPlace('path')};`,
     `    query: ${inPlace('query')};`,
     `    body: ${body ? typeOf(body) : 'undefined'};`,
-    `    answer: ${answer ? typeOf(answer) : 'undefined'};`,
+    `    response: ${response ? typeOf(response) : 'undefined'};`,
     '  };',
   ].join('\n');
 }
@@ -92,7 +92,7 @@ const text = `// Generated from the OpenAPI document of the REST API by scripts/
 
 ${types.join('\n\n')}
 
-/** Every call: what stands in its path and query, what it is sent, and what it answers. */
+/** The path parameters, query parameters, request body and response of every operation. */
 export interface Operations {
 ${operations.sort().join('\n')}
 }

@@ -1,4 +1,4 @@
-// Writes x.gz beside every text file of a folder, so that the server need not compress on each request.
+// Writes x.gz next to every text file in a directory, so that the server need not compress on each request.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { constants, gzipSync } from 'node:zlib';

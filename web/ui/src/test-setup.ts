@@ -1,7 +1,7 @@
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach } from 'vitest';
 
-// What jsdom lacks and the components ask the browser for.
+// Stubs of the browser APIs that the components use and jsdom lacks.
 globalThis.ResizeObserver ??= class {
   observe() {}
   unobserve() {}
@@ -25,5 +25,5 @@ Element.prototype.scrollIntoView ??= () => {};
 
 afterEach(cleanup);
 
-// What never comes fails all the same; a busy machine is no failure.
+// A generous timeout, so that a busy machine does not fail tests.
 configure({ asyncUtilTimeout: 30_000 });

@@ -1,5 +1,6 @@
-// The app behind an ingress that ends TLS: WEIR_URL has the host's name, WEIR_HTTPS_PORT is a port of loopback that leads
-// to it, WEIR_TRUST a home folder in which Chromium finds the authority that signed its certificate.
+// Tests the app behind an ingress that terminates TLS. WEIR_URL has the host name, WEIR_HTTPS_PORT is a
+// loopback port that forwards to it, and WEIR_TRUST is a home directory in which Chromium finds the CA of its
+// certificate.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,14 +11,14 @@ import { browserForTests, picture, token, url } from '../browser.mjs';
 const host = new URL(url).hostname;
 const flags = [`--host-resolver-rules=MAP ${host}:443 127.0.0.1:${process.env.WEIR_HTTPS_PORT}`];
 
-// Removed after the browser has ended that lives in it.
+// Removed after the browser that uses it has exited.
 const home = mkdtempSync(join(tmpdir(), 'weir-stranger-'));
 after(() => rmSync(home, { recursive: true, force: true }));
 
-describe('a browser that does not know the authority', () => {
+describe('a browser that does not trust the CA', () => {
   const open = browserForTests({ flags, home });
 
-  test('is shown nothing', async () => {
+  test('cannot load the app', async () => {
     const page = await open(null, { signedIn: false });
     await assert.rejects(page.goto(url), /ERR_CERT_AUTHORITY_INVALID/);
   });
@@ -30,12 +31,12 @@ describe('the app behind an ingress', () => {
     const page = await open(path, { signedIn: false });
     await page.getByLabel(/Token or sign-in link/).fill(token);
     await page.getByRole('button', { name: 'Sign in' }).click();
-    // The console goes on to its last tab at once.
+    // The console immediately redirects to its last tab.
     await page.waitForURL((now) => now.href.startsWith(url + path));
     return page;
   }
 
-  test('signs in, with a cookie for this host over TLS alone', async () => {
+  test('signs in with a secure, host-only cookie', async () => {
     const page = await signedIn('/catalog');
     await page.getByRole('link', { name: /harbours/ }).waitFor();
     await picture(page, 'ingress-catalog-light');
@@ -63,14 +64,14 @@ describe('the app behind an ingress', () => {
     await page.keyboard.press('Control+Enter');
     await page.locator('.ag-cell', { hasText: 'Rotterdam' }).first().waitFor();
     await picture(page, 'ingress-console-light');
-    // Before somebody signs in, the app is told that nobody has.
+    // Requests before sign-in are expected to return 401.
     assert.deepEqual(
       page.problems.filter((problem) => !problem.includes('401')),
       [],
     );
   });
 
-  test('opens a live socket, and keeps it', async () => {
+  test('opens a WebSocket that stays connected', async () => {
     const page = await signedIn('/catalog');
     const heard = await page.evaluate(
       (address) =>

@@ -1,6 +1,6 @@
-// Three people write, run and find one notebook at two web servers, WEIR_URL and WEIR_OTHER_URL, which share everything.
-// WEIR_TOKENS are their tokens by name. Workers begin when the file WEIR_WORKER_GO is there. At the end the second server,
-// whose process is WEIR_OTHER_PID, is killed while they write.
+// Three users edit, run and search one notebook on two web servers with shared state, WEIR_URL and
+// WEIR_OTHER_URL. WEIR_TOKENS holds their tokens by name. Workers start once the file WEIR_WORKER_GO exists.
+// Finally the second server (process WEIR_OTHER_PID) is killed while they type.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -22,7 +22,7 @@ async function call(base, path, { as = token, ...init } = {}) {
   return answer.json();
 }
 
-/** Leads to the second server, and to the first when that is gone, as a load balancer does. */
+/** A load balancer that forwards to the second server and fails over to the first. */
 const balancer = createServer((client) => {
   const lead = ([first, ...rest]) => {
     const server = connect(Number(new URL(first).port), '127.0.0.1');
@@ -37,21 +37,23 @@ const balancer = createServer((client) => {
   lead([other, url]);
 });
 
-describe('three people at two web servers', () => {
+describe('three users on two web servers', () => {
   const open = browserForTests();
   before(() => new Promise((ready) => balancer.listen(0, '127.0.0.1', ready)));
   after(() => balancer.close());
 
   const sent = new Map();
   const travels = [];
-  /** Notes when somebody sent an edit, and how long it took to each of the others. */
+  /** Records when a user sent an edit, and its latency to each other user. */
   function time(edit, arrived) {
     const key = edit.toString('base64');
     if (!arrived) sent.set(key, performance.now());
     else if (sent.has(key)) travels.push(performance.now() - sent.get(key));
   }
 
-  /** A page of somebody; `edits` has the sizes of those that it sends, `runs` what it is told of cells that run. */
+  /**
+   * Opens a page as a user. `edits` collects the sizes of sent updates, and `runs` the received run events.
+   */
   async function enter(base, path, as, options) {
     const page = await open(null, { ...options, signedIn: false });
     await page.context().request.post(`${base}/api/v1/session`, { data: { token: as } });
@@ -81,8 +83,8 @@ describe('three people at two web servers', () => {
       }),
     );
 
-  test('write a notebook, run it on a worker, find it, and lose nothing when a server is killed', async () => {
-    // One makes it and shares it with the role of the two others.
+  test('edit a notebook, run it on a worker, find it, and lose nothing when a server is killed', async () => {
+    // The first user creates the notebook and shares it with the role of the other two.
     const ada = await enter(url, '/n', token);
     await ada.getByRole('button', { name: 'New notebook', exact: true }).click();
     await ada.getByLabel('Its title').fill('Together');
@@ -102,7 +104,7 @@ describe('three people at two web servers', () => {
     }
     await ada.getByRole('img', { name: /Also here/ }).waitFor();
 
-    // Each writes at the end of a line of their own, at the same time.
+    // Each user types at the end of a different line, concurrently.
     const write = async (page, line, words) => {
       await page
         .locator('#notes .cm-line')
@@ -113,7 +115,7 @@ describe('three people at two web servers', () => {
     };
     await Promise.all(pages.map((page, i) => write(page, i, ` zeppelin${i} 😀 ภาษาไทย`)));
 
-    // Others find it, at the other server too, unless it is not shared with them.
+    // Other users find it, also on the other server, but only if it is shared with them.
     const began = performance.now();
     const hits = await eventually(
       () => call(other, 'search?q=zeppelin0', { as: tokens.ben }),
@@ -136,7 +138,7 @@ describe('three people at two web servers', () => {
     await picture(ada, 'together-light');
     await picture(cleo, 'together-dark');
 
-    // One leaves a cell to the workers, of which there is none yet.
+    // One user runs a cell in the background while no worker is running yet.
     await ada.locator('#query .writable').click();
     await ada.locator('#query .cm-content').fill(STATEMENT);
     await ada.getByRole('button', { name: 'Menu of query' }).click();
@@ -147,7 +149,7 @@ describe('three people at two web servers', () => {
     assert.equal((await call(other, `queries/${query}`)).state, 'QUEUED');
     writeFileSync(process.env.WEIR_WORKER_GO, '');
 
-    // Everybody sees that it runs, and then the result.
+    // All users see the run, and then its result.
     await ben.locator('#query').getByText('admin runs it').waitFor();
     await picture(ben, 'notebook-background-light');
     for (const page of pages) await page.locator('#query').getByRole('columnheader', { name: 'k' }).waitFor();
@@ -159,7 +161,7 @@ describe('three people at two web servers', () => {
     const { rows, rowCount } = await call(other, `queries/${query}/rows?offset=24999&limit=9`);
     assert.deepEqual([rowCount, rows.length, Number(rows[0][0])], [25_000, 1, 24_999]);
 
-    // They go on writing, and a server is killed.
+    // They keep typing while a server is killed.
     await ada.locator('#notes .writable').click();
     await write(ada, 0, '');
     const more = Promise.all(pages.map((page) => page.keyboard.type(' and more', { delay: 40 })));

@@ -7,7 +7,7 @@ const answer = (status: number, body: string) =>
 afterEach(() => vi.unstubAllGlobals());
 
 describe('address', () => {
-  it('should encode names and leave out what is undefined', () => {
+  it('should encode path parameters and omit undefined query parameters', () => {
     expect(
       address(
         '/catalog/{namespace}/{table}',
@@ -19,7 +19,7 @@ describe('address', () => {
 });
 
 describe('call', () => {
-  it('should carry what the server says of a failure', async () => {
+  it('should expose the details of an error response', async () => {
     answer(
       404,
       '{"error":{"code":"TABLE_NOT_FOUND","message":"No table x.","hint":"Did you mean y?","line":2,"column":6,"length":1}}',
@@ -35,7 +35,7 @@ describe('call', () => {
     });
   });
 
-  it('should ask for JSON, since rows also come as Arrow', async () => {
+  it('should request JSON, since rows are also available as Arrow', async () => {
     const fetched = vi.fn(async () => new Response('{}'));
     vi.stubGlobal('fetch', fetched);
     await call('GET /home', {});
@@ -45,7 +45,7 @@ describe('call', () => {
     });
   });
 
-  it('should make something of an answer that is not ours', async () => {
+  it('should report a response that is not a Weir error', async () => {
     answer(502, '<html>Bad gateway</html>');
     await expect(call('GET /home', {})).rejects.toMatchObject({
       status: 502,
@@ -53,7 +53,7 @@ describe('call', () => {
     });
   });
 
-  it('should say so when nobody is signed in', async () => {
+  it('should notify listeners of a 401', async () => {
     const told = vi.fn();
     const stop = onSignedOut(told);
     answer(401, '{"error":{"code":"UNAUTHENTICATED","message":"No token."}}');
@@ -64,7 +64,7 @@ describe('call', () => {
 });
 
 describe('parse', () => {
-  it('should keep integers that a double cannot hold, and leave everything else alone', () => {
+  it('should parse unsafe integers as strings, and other values normally', () => {
     const text =
       '{"snapshotId":7712345678901234567,"n":5,"micros":1763737200000000,"f":0.12345678901234567,"s":"\\"id\\": 7712345678901234567"}';
     expect(parse(text)).toEqual({

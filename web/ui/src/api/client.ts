@@ -1,6 +1,6 @@
 import type { Detail, Operations } from './schema.ts';
 
-/** A failure that the server explained, or that kept us from asking it. */
+/** An error response from the server, or a failure to reach the server. */
 export class WeirError extends Error {
   readonly code: Detail['code'];
   readonly status: number;
@@ -27,12 +27,12 @@ const BASE = '/api/v1';
 const signedOut = new Set<() => void>();
 let guestToken: string | null = null;
 
-/** From now on every call is made by the guest of that token, whoever is signed in at this browser. */
+/** Authenticates all later requests with this guest token, even if the browser has a session. */
 export const askAsGuest = (token: string) => {
   guestToken = token;
 };
 
-/** Calls `listener` when an answer says that nobody is signed in. */
+/** Calls `listener` on every 401 response. Returns a function that unsubscribes. */
 export function onSignedOut(listener: () => void): () => void {
   signedOut.add(listener);
   return () => {
@@ -46,21 +46,21 @@ async function failure(response: Response): Promise<WeirError> {
     const detail = (JSON.parse(text) as { error?: Detail }).error;
     if (detail?.message) return new WeirError(response.status, detail);
   } catch {
-    // Not ours: a proxy's page, perhaps. The status has to do.
+    // The body is not a Weir error (a proxy's error page, for example): report only the status.
   }
   return new WeirError(response.status, {
-    message: `The server answered ${response.status}.`,
-    hint: 'Try again. If it stays, look at the log of the server.',
+    message: `The server returned HTTP ${response.status}.`,
+    hint: 'Try again. If the error persists, check the server log.',
   });
 }
 
 const unreachable = () =>
   new WeirError(0, {
-    message: 'The server does not answer.',
+    message: 'The server cannot be reached.',
     hint: 'Check that Weir is running, then try again.',
   });
 
-/** The JSON of an answer, or a `WeirError`. */
+/** Returns the JSON body of a response, or throws a `WeirError`. */
 async function read(response: Response): Promise<unknown> {
   if (response.ok) return parse(await response.text());
   const error = await failure(response);
@@ -70,7 +70,7 @@ async function read(response: Response): Promise<unknown> {
 
 type Values = Record<string, string | number | undefined>;
 
-/** The address of a call: names in braces replaced, the rest as a query; undefined values are left out. */
+/** Builds a request URL from a path template and query parameters. Omits undefined query values. */
 export function address(template: string, path: Values = {}, query: Values = {}): string {
   const filled = template.replace(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(String(path[name])));
   const pairs = Object.entries(query).filter(([, value]) => value !== undefined);
@@ -78,12 +78,14 @@ export function address(template: string, path: Values = {}, query: Values = {})
   return `${BASE}${filled}${search ? `?${search}` : ''}`;
 }
 
-/** The parts of a call that it has. */
+/** `T` without its properties of type `undefined`. */
 type Given<T> = { [K in keyof T as T[K] extends undefined ? never : K]: T[K] };
 type Arguments<K extends keyof Operations> = Given<Pick<Operations[K], 'path' | 'body'>> & {
   query?: Operations[K]['query'];
   signal?: AbortSignal | undefined;
-  /** The version that the caller has read, 0 for none: a write fails with COMMIT_CONFLICT on another one. */
+  /**
+   * The version that the caller read, or 0 to create. The write fails with COMMIT_CONFLICT if it is stale.
+   */
   version?: number | undefined;
 };
 
@@ -95,16 +97,16 @@ interface AnyArguments {
   version?: number;
 }
 
-/** Asks the server; the answer's JSON, or a `WeirError`. */
+/** Calls a REST operation and returns the JSON response, or throws a `WeirError`. */
 export async function call<K extends keyof Operations>(
   operation: K,
   given: Arguments<K>,
-): Promise<Operations[K]['answer']> {
-  // Said, because the rows of a query also come as Arrow.
-  return (await read(await send(operation, given, 'application/json'))) as Operations[K]['answer'];
+): Promise<Operations[K]['response']> {
+  // The Accept header is explicit because query rows are also available as Arrow.
+  return (await read(await send(operation, given, 'application/json'))) as Operations[K]['response'];
 }
 
-/** The same for an answer that is a file. */
+/** Like `call`, for an operation that returns a file. */
 export async function callForFile<K extends keyof Operations>(
   operation: K,
   given: Arguments<K>,
@@ -133,26 +135,26 @@ async function send(operation: string, given: object, accept: string): Promise<R
   }
 }
 
-/** The first bytes of a file; a `WeirError` when it is no longer as it was, or a folder. */
+/** Reads the first bytes of a file. Throws a `WeirError` if it changed since selection or is a directory. */
 export async function firstBytes(file: Blob, count: number): Promise<Uint8Array> {
   try {
     return new Uint8Array(await file.slice(0, count).arrayBuffer());
   } catch {
     throw new WeirError(400, {
       code: 'BAD_INPUT_FILE',
-      message: 'The file cannot be read: it has changed since it was chosen, or it is a folder.',
-      hint: 'Choose a file again.',
+      message: 'The file cannot be read: it changed after it was selected, or it is a folder.',
+      hint: 'Select the file again.',
     });
   }
 }
 
 interface Sending {
   signal?: AbortSignal | undefined;
-  /** Hears how many bytes have gone. */
+  /** Receives the number of bytes uploaded so far. */
   onSent?: ((bytes: number) => void) | undefined;
 }
 
-/** Sends a file as it is. Not with `fetch`, which does not tell how much of it has gone. */
+/** Uploads a file as the request body. Uses XMLHttpRequest because `fetch` reports no upload progress. */
 export function sendFile(url: string, file: Blob, { signal, onSent }: Sending = {}): Promise<unknown> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
@@ -163,7 +165,7 @@ export function sendFile(url: string, file: Blob, { signal, onSent }: Sending = 
     request.upload.onprogress = ({ loaded }) => onSent?.(loaded);
     request.onload = () => resolve(read(new Response(request.responseText, { status: request.status })));
     request.onabort = () => reject(signal?.reason);
-    // The browser does not say whether it was the server or the file.
+    // The browser reports network errors and unreadable files alike, so probe the file.
     request.onerror = () => firstBytes(file, 1).then(() => reject(unreachable()), reject);
     signal?.addEventListener('abort', () => request.abort(), { once: true });
     request.send(file);
@@ -173,7 +175,7 @@ export function sendFile(url: string, file: Blob, { signal, onSent }: Sending = 
 const LONG_INTEGER = /\d{16,}/;
 const STRINGS_AND_NUMBERS = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 
-/** JSON, with integers that a double cannot hold (snapshot ids) kept as text. */
+/** Parses JSON, keeping integers that a double cannot represent (snapshot IDs) as strings. */
 export function parse(text: string): unknown {
   if (!text) return undefined;
   if (!LONG_INTEGER.test(text)) return JSON.parse(text);

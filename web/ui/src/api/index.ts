@@ -51,7 +51,7 @@ export interface ChartRequest {
 export const loadChartData = (slug: string, chart: string, body: ChartRequest, signal?: AbortSignal) =>
   call('POST /dashboards/{slug}/charts/{chart}/data', { path: { slug, chart }, body, signal });
 
-/** The rows of a chart as an Excel file. */
+/** Downloads the rows of a chart as an Excel file. */
 export const loadWorkbook = (slug: string, chart: string, body: ChartRequest) =>
   callForFile('POST /dashboards/{slug}/charts/{chart}/excel', { path: { slug, chart }, body });
 export const loadChartCsv = (slug: string, chart: string, body: ChartRequest) =>
@@ -78,12 +78,12 @@ export const listNotebookVersions = (slug: string) =>
   call('GET /notebooks/{slug}/versions', { path: { slug } });
 export const loadNotebookVersion = (slug: string, version: number) =>
   call('GET /notebooks/{slug}/versions/{version}', { path: { slug, version } });
-/** What the cells of a notebook gave last, or one of them. */
+/** Loads the latest results of all cells of a notebook, or of one cell. */
 export const loadNotebookResults = (slug: string, cell?: string) =>
   call('GET /notebooks/{slug}/results', { path: { slug }, query: cell === undefined ? {} : { cell } });
 export const listBackgroundCells = (slug: string) =>
   call('GET /notebooks/{slug}/background', { path: { slug } });
-/** Starts a cell of a notebook as it is here, saved or not. */
+/** Runs a cell using the notebook in `body`, which need not be saved. */
 export const startCell = (
   slug: string,
   cell: string,
@@ -105,7 +105,7 @@ export const resolveNotebookComment = (slug: string, id: string, resolved: boole
   call('PUT /notebooks/{slug}/comments/{id}/resolved', { path: { slug, id }, body: { resolved } });
 export const deleteNotebookComment = (slug: string, id: string) =>
   call('DELETE /notebooks/{slug}/comments/{id}', { path: { slug, id } });
-/** Who may see a notebook, by a part of their name. */
+/** Searches by name among the users who can view a notebook. */
 export const findNotebookPeople = (slug: string, q: string) =>
   call('GET /notebooks/{slug}/people', { path: { slug }, query: { q } });
 
@@ -120,7 +120,7 @@ export const loadTable = (namespace: string, table: string) =>
   call('GET /catalog/{namespace}/{table}', { path: { namespace, table } });
 export const describeTable = (namespace: string, table: string, body: TableDescription) =>
   call('PATCH /catalog/{namespace}/{table}', { path: { namespace, table }, body });
-/** Drops a table, or a column of it; fails with IN_USE when something uses it, unless forced. */
+/** Drops a table or one of its columns. Fails with IN_USE if it has dependents, unless forced. */
 export const drop = (namespace: string, table: string, column: string | undefined, force: boolean) =>
   column === undefined
     ? call('DELETE /catalog/{namespace}/{table}', { path: { namespace, table }, query: { force } })
@@ -169,7 +169,7 @@ export const retryJob = (id: string) => call('POST /jobs/{id}/retry', { path: { 
 export const isFinal = (state: QueryStatus['state']) =>
   state === 'SUCCEEDED' || state === 'FAILED' || state === 'CANCELLED';
 
-/** Why a query did not succeed. */
+/** Returns the error of a failed or cancelled query. */
 export const failureOf = ({ error, id, state }: QueryStatus) =>
   new WeirError(400, {
     ...error,
@@ -178,13 +178,13 @@ export const failureOf = ({ error, id, state }: QueryStatus) =>
     queryId: error?.queryId ?? id,
   });
 
-/** How often a query is asked after when its events cannot be followed. */
+/** Polling interval for exports, and for queries whose event stream is unavailable. */
 const POLL_MILLIS = 500;
 
-/** Where the file of an export is. */
+/** Returns the download URL of an export. */
 export const exportedFile = (id: string) => address('/exports/{id}/file', { id });
 
-/** Has a worker write the whole result of a query as a file; the job when it has succeeded. */
+/** Exports the full result of a query to a file on a worker. Resolves with the job once it succeeds. */
 export async function exportQuery(body: ExportRequest): Promise<Job> {
   let job = await call('POST /exports', { body });
   while (job.state === 'QUEUED' || job.state === 'RUNNING') {
@@ -196,8 +196,8 @@ export async function exportQuery(body: ExportRequest): Promise<Job> {
 }
 
 /**
- * Calls `listener` with every status until the final one. Falls back to asking when the stream breaks.
- * The answer ends the calls, not the query.
+ * Calls `listener` with every status up to the final one, and falls back to polling if the event stream
+ * breaks. Returns a function that stops listening without cancelling the query.
  */
 export function followQuery(
   id: string,

@@ -8,10 +8,10 @@ export interface Answer {
   rows: unknown[][];
 }
 
-/** The server answers after so long at the latest, and is asked again. */
+/** Long-poll duration of one status request. */
 const WAIT_SECONDS = 20;
 
-/** Runs one statement and answers its first rows; a query that nobody waits for any more is cancelled. */
+/** Runs one statement and returns its first rows. Aborting `signal` cancels the query. */
 export async function runStatement(request: SubmitRequest, signal?: AbortSignal): Promise<Answer> {
   let status = await submitQuery(request);
   const cancel = () => void cancelQuery(status.id).catch(() => {});

@@ -1086,606 +1086,606 @@ export interface WholeResource {
   phase: Phase;
 }
 
-/** Every call: what stands in its path and query, what it is sent, and what it answers. */
+/** The path parameters, query parameters, request body and response of every operation. */
 export interface Operations {
   'DELETE /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: { force?: boolean };
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /catalog/{namespace}/{table}/columns/{column}': {
     path: { column: string; namespace: string; table: string };
     query: { force?: boolean };
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /console/tabs/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /dashboards/{slug}': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /dashboards/{slug}/guests': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /dashboards/{slug}/guests/{id}': {
     path: { id: string; slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /favourites/{kind}/{slug}': {
     path: { kind: ContentKind; slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /jobs/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: JobAnswer;
+    response: JobAnswer;
   };
   'DELETE /notebooks/{slug}': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /notebooks/{slug}/comments/{id}': {
     path: { id: string; slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /queries/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /reports/{slug}': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /resources/{kind}/{name}': {
     path: { kind: string; name: string };
     query: { namespace?: string };
     body: undefined;
-    answer: DeletedResource;
+    response: DeletedResource;
   };
   'DELETE /roles/{name}': {
     path: { name: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /saved-queries/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /session': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'DELETE /tokens/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /audit': {
     path: undefined;
     query: { before?: string; limit?: number; user?: string };
     body: undefined;
-    answer: AuditAnswer;
+    response: AuditAnswer;
   };
   'GET /backup': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /backup/file': {
     path: undefined;
     query: { key?: string };
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /catalog': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: CatalogAnswer;
+    response: CatalogAnswer;
   };
   'GET /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: undefined;
     body: undefined;
-    answer: TableAnswer;
+    response: TableAnswer;
   };
   'GET /catalog/{namespace}/{table}/files': {
     path: { namespace: string; table: string };
     query: { limit?: number; snapshot?: string };
     body: undefined;
-    answer: FileEntry[];
+    response: FileEntry[];
   };
   'GET /catalog/{namespace}/{table}/lineage': {
     path: { namespace: string; table: string };
     query: { depth?: number };
     body: undefined;
-    answer: LineageAnswer;
+    response: LineageAnswer;
   };
   'GET /catalog/{namespace}/{table}/readers': {
     path: { namespace: string; table: string };
     query: undefined;
     body: undefined;
-    answer: TableReadersAnswer;
+    response: TableReadersAnswer;
   };
   'GET /catalog/{namespace}/{table}/sample': {
     path: { namespace: string; table: string };
     query: { limit?: number };
     body: undefined;
-    answer: RowsAnswer;
+    response: RowsAnswer;
   };
   'GET /catalog/{namespace}/{table}/snapshots': {
     path: { namespace: string; table: string };
     query: { limit?: number };
     body: undefined;
-    answer: SnapshotEntry[];
+    response: SnapshotEntry[];
   };
   'GET /clusters': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: ClusterSummary[];
+    response: ClusterSummary[];
   };
   'GET /console/tabs': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: ConsoleTab[];
+    response: ConsoleTab[];
   };
   'GET /dashboards': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: DashboardSummary[];
+    response: DashboardSummary[];
   };
   'GET /dashboards/{slug}': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: DashboardAnswer;
+    response: DashboardAnswer;
   };
   'GET /dashboards/{slug}/filters/{filter}/options': {
     path: { filter: string; slug: string };
     query: { limit?: number; q?: string };
     body: undefined;
-    answer: FilterOptions;
+    response: FilterOptions;
   };
   'GET /dashboards/{slug}/guests': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: GuestEntry[];
+    response: GuestEntry[];
   };
   'GET /dashboards/{slug}/thumbnail': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /dashboards/{slug}/versions': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: VersionAnswer[];
+    response: VersionAnswer[];
   };
   'GET /dashboards/{slug}/versions/{version}': {
     path: { slug: string; version: number };
     query: undefined;
     body: undefined;
-    answer: Dashboard;
+    response: Dashboard;
   };
   'GET /exports/{id}/file': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /home': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: HomeAnswer;
+    response: HomeAnswer;
   };
   'GET /jobs': {
     path: undefined;
     query: { limit?: number; state?: string };
     body: undefined;
-    answer: JobAnswer[];
+    response: JobAnswer[];
   };
   'GET /jobs/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: JobAnswer;
+    response: JobAnswer;
   };
   'GET /notebooks': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: NotebookSummary[];
+    response: NotebookSummary[];
   };
   'GET /notebooks/{slug}': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: NotebookAnswer;
+    response: NotebookAnswer;
   };
   'GET /notebooks/{slug}/background': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: CellProgress[];
+    response: CellProgress[];
   };
   'GET /notebooks/{slug}/comments': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: CommentAnswer[];
+    response: CommentAnswer[];
   };
   'GET /notebooks/{slug}/people': {
     path: { slug: string };
     query: { q?: string };
     body: undefined;
-    answer: PersonAnswer[];
+    response: PersonAnswer[];
   };
   'GET /notebooks/{slug}/results': {
     path: { slug: string };
     query: { cell?: string };
     body: undefined;
-    answer: CellRun[];
+    response: CellRun[];
   };
   'GET /notebooks/{slug}/run': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: NotebookRunAnswer;
+    response: NotebookRunAnswer;
   };
   'GET /notebooks/{slug}/versions': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: VersionAnswer[];
+    response: VersionAnswer[];
   };
   'GET /notebooks/{slug}/versions/{version}': {
     path: { slug: string; version: number };
     query: undefined;
     body: undefined;
-    answer: Notebook;
+    response: Notebook;
   };
   'GET /queries': {
     path: undefined;
     query: { limit?: number };
     body: undefined;
-    answer: QueryStatus[];
+    response: QueryStatus[];
   };
   'GET /queries/{id}': {
     path: { id: string };
     query: { wait?: number };
     body: undefined;
-    answer: QueryStatus;
+    response: QueryStatus;
   };
   'GET /queries/{id}/events': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /queries/{id}/rows': {
     path: { id: string };
     query: { limit?: number; offset?: number };
     body: undefined;
-    answer: ResultPage;
+    response: ResultPage;
   };
   'GET /reports': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: ReportSummary[];
+    response: ReportSummary[];
   };
   'GET /reports/{slug}': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: ReportAnswer;
+    response: ReportAnswer;
   };
   'GET /reports/{slug}/file': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'GET /resources': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: ResourceList;
+    response: ResourceList;
   };
   'GET /resources/{kind}': {
     path: { kind: string };
     query: undefined;
     body: undefined;
-    answer: ResourceList;
+    response: ResourceList;
   };
   'GET /resources/{kind}/{name}': {
     path: { kind: string; name: string };
     query: { namespace?: string };
     body: undefined;
-    answer: WholeResource;
+    response: WholeResource;
   };
   'GET /roles': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: RoleAnswer[];
+    response: RoleAnswer[];
   };
   'GET /roles/{name}': {
     path: { name: string };
     query: undefined;
     body: undefined;
-    answer: RoleAnswer;
+    response: RoleAnswer;
   };
   'GET /saved-queries': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: SavedQueryAnswer[];
+    response: SavedQueryAnswer[];
   };
   'GET /saved-queries/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: SavedQueryAnswer;
+    response: SavedQueryAnswer;
   };
   'GET /search': {
     path: undefined;
     query: { limit?: number; q?: string };
     body: undefined;
-    answer: SearchHit[];
+    response: SearchHit[];
   };
   'GET /session': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: SessionAnswer;
+    response: SessionAnswer;
   };
   'GET /status': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: StatusAnswer;
+    response: StatusAnswer;
   };
   'GET /tokens': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: TokenAnswer[];
+    response: TokenAnswer[];
   };
   'PATCH /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: undefined;
     body: DescriptionRequest;
-    answer: TableAnswer;
+    response: TableAnswer;
   };
   'POST /dashboards/{slug}/charts/{chart}/csv': {
     path: { chart: string; slug: string };
     query: undefined;
     body: ChartDataRequest;
-    answer: undefined;
+    response: undefined;
   };
   'POST /dashboards/{slug}/charts/{chart}/data': {
     path: { chart: string; slug: string };
     query: undefined;
     body: ChartDataRequest;
-    answer: RowsAnswer;
+    response: RowsAnswer;
   };
   'POST /dashboards/{slug}/charts/{chart}/excel': {
     path: { chart: string; slug: string };
     query: undefined;
     body: ChartDataRequest;
-    answer: undefined;
+    response: undefined;
   };
   'POST /dashboards/{slug}/charts/{chart}/preview': {
     path: { chart: string; slug: string };
     query: undefined;
     body: Dashboard;
-    answer: RowsAnswer;
+    response: RowsAnswer;
   };
   'POST /dashboards/{slug}/check': {
     path: { slug: string };
     query: undefined;
     body: Dashboard;
-    answer: undefined;
+    response: undefined;
   };
   'POST /dashboards/{slug}/guests': {
     path: { slug: string };
     query: undefined;
     body: GuestRequest;
-    answer: GuestAnswer;
+    response: GuestAnswer;
   };
   'POST /dashboards/{slug}/pdf': {
     path: { slug: string };
     query: undefined;
     body: DashboardPdfRequest;
-    answer: undefined;
+    response: undefined;
   };
   'POST /exports': {
     path: undefined;
     query: undefined;
     body: ExportRequest;
-    answer: JobAnswer;
+    response: JobAnswer;
   };
   'POST /jobs/{id}/retry': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    answer: JobAnswer;
+    response: JobAnswer;
   };
   'POST /notebooks/{slug}/cells/{cell}/run': {
     path: { cell: string; slug: string };
     query: { background?: boolean };
     body: Notebook;
-    answer: StartedCell;
+    response: StartedCell;
   };
   'POST /notebooks/{slug}/check': {
     path: { slug: string };
     query: undefined;
     body: Notebook;
-    answer: undefined;
+    response: undefined;
   };
   'POST /notebooks/{slug}/comments': {
     path: { slug: string };
     query: undefined;
     body: CommentRequest;
-    answer: CommentAnswer;
+    response: CommentAnswer;
   };
   'POST /queries': {
     path: undefined;
     query: undefined;
     body: SubmitQuery;
-    answer: QueryStatus;
+    response: QueryStatus;
   };
   'POST /queries/describe': {
     path: undefined;
     query: undefined;
     body: DescribeStatement;
-    answer: StatementDescription;
+    response: StatementDescription;
   };
   'POST /queries/warm': {
     path: undefined;
     query: undefined;
     body: WarmQueries;
-    answer: QueryStatus[];
+    response: QueryStatus[];
   };
   'POST /reports/{slug}/check': {
     path: { slug: string };
     query: undefined;
     body: Report;
-    answer: undefined;
+    response: undefined;
   };
   'POST /reports/{slug}/run': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    answer: JobAnswer;
+    response: JobAnswer;
   };
   'POST /saved-queries': {
     path: undefined;
     query: undefined;
     body: SavedQueryRequest;
-    answer: SavedQueryAnswer;
+    response: SavedQueryAnswer;
   };
   'POST /search/rebuild': {
     path: undefined;
     query: undefined;
     body: undefined;
-    answer: SearchRebuild;
+    response: SearchRebuild;
   };
   'POST /session': {
     path: undefined;
     query: undefined;
     body: SessionRequest;
-    answer: SessionAnswer;
+    response: SessionAnswer;
   };
   'POST /tokens': {
     path: undefined;
     query: undefined;
     body: TokenRequest;
-    answer: NewTokenAnswer;
+    response: NewTokenAnswer;
   };
   'POST /uploads/preview': {
     path: undefined;
     query: { format?: string; name?: string; partial?: boolean; table?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string };
     body: undefined;
-    answer: FilePreview;
+    response: FilePreview;
   };
   'POST /uploads/{table}': {
     path: { table: string };
     query: { format?: string; name?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string };
     body: undefined;
-    answer: QueryStatus;
+    response: QueryStatus;
   };
   'PUT /console/tabs/{id}': {
     path: { id: string };
     query: undefined;
     body: ConsoleTabRequest;
-    answer: undefined;
+    response: undefined;
   };
   'PUT /dashboards/{slug}': {
     path: { slug: string };
     query: undefined;
     body: Dashboard;
-    answer: DashboardAnswer;
+    response: DashboardAnswer;
   };
   'PUT /favourites/{kind}/{slug}': {
     path: { kind: ContentKind; slug: string };
     query: undefined;
     body: undefined;
-    answer: undefined;
+    response: undefined;
   };
   'PUT /notebooks/{slug}': {
     path: { slug: string };
     query: undefined;
     body: Notebook;
-    answer: NotebookAnswer;
+    response: NotebookAnswer;
   };
   'PUT /notebooks/{slug}/comments/{id}/resolved': {
     path: { id: string; slug: string };
     query: undefined;
     body: ResolveRequest;
-    answer: undefined;
+    response: undefined;
   };
   'PUT /reports/{slug}': {
     path: { slug: string };
     query: undefined;
     body: Report;
-    answer: ReportAnswer;
+    response: ReportAnswer;
   };
   'PUT /resources': {
     path: undefined;
     query: { source?: string };
     body: undefined;
-    answer: AppliedResources;
+    response: AppliedResources;
   };
   'PUT /roles/{name}': {
     path: { name: string };
     query: undefined;
     body: RoleRequest;
-    answer: RoleAnswer;
+    response: RoleAnswer;
   };
   'PUT /saved-queries/{id}': {
     path: { id: string };
     query: undefined;
     body: SavedQueryRequest;
-    answer: SavedQueryAnswer;
+    response: SavedQueryAnswer;
   };
 }

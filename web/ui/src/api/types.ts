@@ -1,4 +1,4 @@
-/** The shapes of the REST API under the names that the app uses. */
+/** Types of the REST API, under the names that the app uses. */
 import type { DashboardSpec, FilterValue, NotebookSpec } from './schema.ts';
 
 export type {
@@ -59,12 +59,12 @@ export type ChartType = ChartSpec['type'];
 export type Encoding = NonNullable<ChartSpec['encoding']>;
 export type NumberFormatSpec = NonNullable<ChartSpec['format']>;
 export type FilterSpec = NonNullable<DashboardSpec['filters']>[number];
-/** What a role may do with a dashboard or notebook. */
+/** The permission of a role on a dashboard or notebook. */
 export type ContentGrant = NonNullable<DashboardSpec['grants']>[number];
 export type LayoutItem = NonNullable<DashboardSpec['layout']>[number];
 export type NotebookCell = NotebookSpec['cells'][number];
 
-/** What a filter is set to: in the app, every value is text. */
+/** The selected value of a filter. The app represents all filter values as strings. */
 export interface FilterChoice extends FilterValue {
   values?: (string | null)[];
   min?: string | null;

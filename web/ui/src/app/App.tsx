@@ -15,7 +15,7 @@ const client = new QueryClient({
     queries: {
       staleTime: 30_000,
       refetchOnWindowFocus: false,
-      // Only what may heal by itself is tried again; an explained refusal will not change.
+      // Retry only transient failures: network errors and 503.
       retry: (count, error) =>
         count < 2 && error instanceof WeirError && (error.status === 0 || error.status === 503),
     },
@@ -109,7 +109,7 @@ function Pages() {
   );
 }
 
-/** The whole app: sign-in outside, everything else inside the shell. */
+/** The root component. All routes except sign-in and embeds require a session and render in the shell. */
 export function App() {
   return (
     <QueryClientProvider client={client}>

@@ -5,7 +5,7 @@ export function NotFound() {
     <div className="page-body">
       <h1 className="sr">Not found</h1>
       <p>
-        There is no page here. <Link href="/">Go home</Link>.
+        This page does not exist. <Link href="/">Go to the home page</Link>.
       </p>
     </div>
   );

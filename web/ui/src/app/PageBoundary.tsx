@@ -5,7 +5,7 @@ interface State {
   error?: unknown;
 }
 
-/** Keeps the shell alive when a page breaks, and offers the way out. */
+/** Error boundary that keeps the shell usable when a page throws, and offers a reload. */
 export class PageBoundary extends Component<{ children: ReactNode }, State> {
   override state: State = {};
 
@@ -21,7 +21,7 @@ export class PageBoundary extends Component<{ children: ReactNode }, State> {
           error={this.state.error}
           action={
             <button type="button" className="btn small" onClick={() => window.location.reload()}>
-              Load the page again
+              Reload page
             </button>
           }
         />

@@ -3,7 +3,7 @@ import antTheme from 'antd/es/theme';
 import type { ReactNode } from 'react';
 import { tokensOf, useTheme } from './theme.ts';
 
-/** The one place where Ant Design learns how Weir looks. Around the few of its components that are used. */
+/** Applies Weir's theme to Ant Design. Wrap it around the few Ant Design components in use. */
 export function AntTheme({ children }: { children: ReactNode }) {
   const theme = useTheme();
   const t = tokensOf(theme);

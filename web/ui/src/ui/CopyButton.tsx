@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Check, Copy } from './icons.ts';
 
-/** Puts text on the clipboard and says so. */
+/** Copies text to the clipboard and shows a confirmation. */
 export function CopyButton({ text, label }: { text: string; label: string }) {
   const [copied, setCopied] = useState(false);
   return (

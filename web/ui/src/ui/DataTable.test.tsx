@@ -28,7 +28,7 @@ it('should sort numbers as numbers, with nulls at the far end', async () => {
   expect(names()).toEqual(['a', 'b', "''", 'null']);
 });
 
-it('should choose a row by mouse and by key', async () => {
+it('should select a row by mouse and by keyboard', async () => {
   const onRow = vi.fn();
   render(<DataTable label="t" columns={columns} rows={rows} onRow={onRow} />);
   const row = screen.getAllByRole('row')[2];

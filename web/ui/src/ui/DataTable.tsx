@@ -3,14 +3,14 @@ import { columnFormat, isAmount, type NumberFormat, tableCell, toNumber, typeKin
 import { ArrowDown, ArrowUp } from './icons.ts';
 
 export interface TableColumn {
-  /** Where its cells are in a row. */
+  /** The index of the column in a row. */
   at: number;
   title: string;
-  /** What the result calls it, where the title is another. */
+  /** The column's name in the result, if it differs from the title. */
   name?: string;
   type: string;
   format?: NumberFormat | null;
-  /** A bar left of the number, as long as its share of the largest. */
+  /** Whether to show a bar next to each number, proportional to the largest value. */
   bar?: boolean;
 }
 
@@ -25,7 +25,7 @@ interface DataTableProps {
 
 const BAR_PX = 56;
 
-/** One cell as people read it: null is said, an empty string is visible. */
+/** Renders a cell so that null and the empty string are both visible. */
 export function Cell({
   cell,
   type,
@@ -50,7 +50,7 @@ function compare(a: unknown, b: unknown, numeric: boolean): number {
 
 const side = ({ type, format }: TableColumn) => (isAmount(type, format) ? 'r' : undefined);
 
-/** Rows of a result; a click on a head sorts. For up to a few thousand rows: every one is drawn. */
+/** A sortable table. It is not virtualized, so it suits up to a few thousand rows. */
 export function DataTable({ label, columns: given, rows, onRow, isOn }: DataTableProps) {
   const columns = useMemo(
     () =>
@@ -78,7 +78,7 @@ export function DataTable({ label, columns: given, rows, onRow, isOn }: DataTabl
       .map((c) => [c.at, Math.max(...rows.map((row) => Math.abs(toNumber(row[c.at]) ?? 0)), 1e-12)]),
   );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className="scroll" tabIndex={0} aria-label={label} style={{ position: 'absolute', inset: 0 }}>
       <table className="t">
         <thead>

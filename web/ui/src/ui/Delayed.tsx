@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useState } from 'react';
 
-/** How long something takes before it is worth saying so. */
+/** The delay before a loading indicator appears. */
 export const QUIET_MILLIS = 150;
-/** When a skeleton is no longer enough and progress is told. */
+/** The delay before a skeleton is supplemented with progress details. */
 export const PROGRESS_MILLIS = 1000;
 
 /** Whether `millis` have passed since `running` became true. */
@@ -17,7 +17,7 @@ export function useAfter(running: boolean, millis: number): boolean {
   return running && passed;
 }
 
-/** Shows its children only when what they stand for takes longer than a blink. */
+/** Renders its children after a short delay, so that fast loads do not flicker. */
 export function Delayed({ children }: { children: ReactNode }) {
   return useAfter(true, QUIET_MILLIS) ? children : null;
 }

@@ -3,21 +3,21 @@ import { Dialog } from './Dialog.tsx';
 import { ErrorNote } from './ErrorNote.tsx';
 
 interface DeleteDialogProps {
-  /** `dashboard` or `notebook`. */
+  /** The kind of object, such as `dashboard` or `notebook`. */
   what: string;
   title: string;
-  /** How it could come back. */
+  /** Explains the consequences or how to recover. */
   hint?: string;
   remove: () => Promise<unknown>;
   onGone: () => unknown;
   onClose: () => void;
 }
 
-/** Asks before something is deleted for everybody. */
+/** Asks for confirmation before an object is deleted. */
 export function DeleteDialog({
   what,
   title,
-  hint = 'Its YAML brings it back: download that first if you may want to.',
+  hint = 'To be able to restore it, download its YAML first.',
   remove,
   onGone,
   onClose,
@@ -27,12 +27,12 @@ export function DeleteDialog({
     <Dialog label={`Delete this ${what}`} onClose={onClose}>
       <div className="confirm">
         <h2>Delete “{title}”?</h2>
-        <p className="t2">It is gone for everybody. {hint}</p>
+        <p className="t2">It will be deleted for all users. {hint}</p>
         {removal.error && <ErrorNote error={removal.error} />}
         <div className="row">
           <span className="grow" />
           <button type="button" className="btn" onClick={onClose}>
-            Keep it
+            Cancel
           </button>
           <button
             type="button"

@@ -7,7 +7,7 @@ interface DialogProps {
   children: ReactNode;
 }
 
-/** A modal box over the page: the browser keeps the focus inside and gives it back. */
+/** A modal dialog. The browser traps the focus and restores it on close. */
 export function Dialog({ label, className, onClose, children }: DialogProps) {
   const box = useRef<HTMLDialogElement>(null);
   useEffect(() => {
@@ -16,12 +16,12 @@ export function Dialog({ label, className, onClose, children }: DialogProps) {
     return () => dialog?.close();
   }, []);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the browser closes a dialog on Escape.
     <dialog
       ref={box}
       aria-label={label}
       className={className}
-      // React opens it twice while developing, and the event of the first one's end comes late.
+      // Strict Mode opens the dialog twice, and the first close event arrives after it has reopened.
       onClose={() => !box.current?.open && onClose()}
       onCancel={onClose}
       onClick={(event) => event.target === box.current && onClose()}

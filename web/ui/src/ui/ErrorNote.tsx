@@ -5,11 +5,11 @@ import { CircleAlert } from './icons.ts';
 
 interface ErrorNoteProps {
   error: unknown;
-  /** What can be done here, a button. */
+  /** An optional button, such as a retry. */
   action?: ReactNode;
 }
 
-/** What happened, what to do, and the query id to give to somebody who can look it up. */
+/** Shows an error with its hint, code and query ID. */
 export function ErrorNote({ error, action }: ErrorNoteProps) {
   const known = error instanceof WeirError ? error : undefined;
   const message = error instanceof Error ? error.message : String(error);
@@ -31,7 +31,7 @@ export function ErrorNote({ error, action }: ErrorNoteProps) {
         {known?.queryId && (
           <>
             <span className="mono">{known.queryId}</span>
-            <CopyButton text={known.queryId} label="Copy query id" />
+            <CopyButton text={known.queryId} label="Copy query ID" />
           </>
         )}
         {action}

@@ -1,6 +1,6 @@
 import { Delayed } from './Delayed.tsx';
 
-/** Lines in the shape of what comes. */
+/** A skeleton placeholder for content that is loading. */
 export function Loading({ lines = 6, label = 'Loading' }: { lines?: number; label?: string }) {
   return (
     <Delayed>

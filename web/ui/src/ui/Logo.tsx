@@ -1,4 +1,4 @@
-/** Two streams over a weir. */
+/** The logo: two streams flowing over a weir. */
 export function Logo({ size = 20 }: { size?: number }) {
   return (
     <svg

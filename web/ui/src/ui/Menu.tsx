@@ -24,12 +24,12 @@ function move(event: React.KeyboardEvent<HTMLElement>) {
   all[(at + step + all.length) % all.length]?.focus();
 }
 
-/** A button that opens a list of commands; arrows walk it. */
+/** A button that opens a menu, which is navigated with the arrow keys. */
 export function Menu({ label, button, buttonClass, items }: MenuProps) {
   return (
     <Popover label={label} title={label} button={button} buttonClass={buttonClass} align="right" role="menu">
       {(close) => (
-        // biome-ignore lint/a11y/noStaticElementInteractions: the items have the focus, this only hears their arrows.
+        // biome-ignore lint/a11y/noStaticElementInteractions: only handles keys that bubble from the items.
         <div role="presentation" onKeyDown={move}>
           {items.map((item) => (
             <button

@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 
 interface PopoverProps {
-  /** What the button shows. */
+  /** The content of the trigger button. */
   button: ReactNode;
   buttonClass: string;
-  /** Name for those who cannot see the button; omitted when its text says it all. */
+  /** The accessible name of the button; omit it if the button has text. */
   label?: string;
-  /** Name of the panel. */
+  /** The accessible name of the panel. */
   title: string;
   hint?: string;
   align?: 'left' | 'right';
@@ -17,7 +17,9 @@ interface PopoverProps {
 
 const MARGIN = 8;
 
-/** A button with a panel below it. Escape and a click elsewhere close it; focus goes in and comes back. */
+/**
+ * A button with a panel below it. Escape or an outside click closes it. Focus moves into the panel and back.
+ */
 export function Popover({
   button,
   buttonClass,
@@ -44,7 +46,7 @@ export function Popover({
     if (!open) return;
     const outside = (event: PointerEvent) => {
       const target = event.target as Element;
-      // Calendars of the date pickers hang off the body.
+      // The calendars of date pickers are attached to the body, outside the panel.
       if (!root.current?.contains(target) && !target.closest('.ant-picker-dropdown')) setOpen(false);
     };
     document.addEventListener('pointerdown', outside);
@@ -78,7 +80,7 @@ export function Popover({
         {button}
       </button>
       {open && (
-        // biome-ignore lint/a11y/noStaticElementInteractions: Escape is handled for whatever inside has the focus.
+        // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the focused descendant.
         // biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is dialog or menu.
         <div
           ref={panel}

@@ -6,7 +6,7 @@ interface SparkProps {
   height?: number;
 }
 
-/** A line without axes. Decoration beside a number that says the same. */
+/** A decorative sparkline next to a number. */
 export function Spark({ values, width = 72, height = 24 }: SparkProps) {
   if (values.length < 2) return null;
   const points = polyline(values, width, height);

@@ -1,9 +1,9 @@
 import { sqlPieces } from './sql.ts';
 
-/** A statement in colours, read-only. */
+/** Read-only SQL with syntax highlighting. */
 export function Sql({ text, label }: { text: string; label: string }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className="code scroll" tabIndex={0} aria-label={label}>
       {sqlPieces(text).map((piece, i) =>
         piece.kind ? (

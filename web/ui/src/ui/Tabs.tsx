@@ -10,14 +10,14 @@ interface TabsProps<Name extends string> {
   label: string;
   tabs: Tab<Name>[];
   selected: Name;
-  /** Id of the panel that they switch. */
+  /** The ID of the panel that the tabs control. */
   panel: string;
   onSelect: (name: Name) => void;
 }
 
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowLeft: -1 };
 
-/** Tabs over one panel; arrows move between them. */
+/** A tab list for one panel, navigated with the arrow keys. */
 export function Tabs<Name extends string>({ label, tabs, selected, panel, onSelect }: TabsProps<Name>) {
   const at = tabs.findIndex((tab) => tab.name === selected);
   return (

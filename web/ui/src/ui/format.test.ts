@@ -32,18 +32,18 @@ describe('numbers', () => {
     expect(formatNumber(5, { kind: 'Money', unit: 'points' })).toBe('5 points');
   });
 
-  it('should write percentages with one digit and axes without needless ones', () => {
+  it('should format percentages with one decimal, and without trailing zeros on axes', () => {
     expect(formatNumber(0.2089, { kind: 'Percent' })).toBe('20.9%');
     expect(formatNumber(0.2, { kind: 'Percent', decimals: 1 }, true)).toBe('20%');
   });
 
-  it('should count bytes in thousands', () => {
+  it('should format bytes in decimal units', () => {
     expect(bytes(999)).toBe('999 B');
     expect(bytes(1_700_000)).toBe('1.7 MB');
     expect(bytes(999_960)).toBe('1.0 MB');
   });
 
-  it('should write identifiers and years as their digits', () => {
+  it('should format identifiers and years without separators', () => {
     const write = (name: string, type: string, cell: unknown, format?: NumberFormat) =>
       formatCell(cell, type, columnFormat(format, name, type, [cell]));
     expect(write('season', 'INTEGER', 2023)).toBe('2023');
@@ -53,7 +53,7 @@ describe('numbers', () => {
     expect(write('paid', 'DOUBLE', 10_045)).toBe('10,045');
   });
 
-  it('should write times by their size', () => {
+  it('should format durations by their magnitude', () => {
     expect(duration(0.4)).toBe('0.4 ms');
     expect(duration(35)).toBe('35 ms');
     expect(duration(1840)).toBe('1.84 s');
@@ -63,11 +63,11 @@ describe('numbers', () => {
 });
 
 describe('cells', () => {
-  it('should keep every digit of a decimal that travels as text', () => {
+  it('should keep every digit of a decimal that arrives as a string', () => {
     expect(formatCell('12345678901234567890.12', 'DECIMAL(38,2)')).toBe('12,345,678,901,234,567,890.12');
   });
 
-  it('should tell null from the empty string', () => {
+  it('should distinguish null from the empty string', () => {
     expect(formatCell(null, 'VARCHAR')).toBeNull();
     expect(formatCell('', 'VARCHAR')).toBe('');
   });
@@ -78,7 +78,7 @@ describe('cells', () => {
     expect(toNumber('Infinity')).toBeNull();
   });
 
-  it('should know numbers, times and texts by their SQL type', () => {
+  it('should classify SQL types', () => {
     expect(typeKind('BIGINT')).toBe('number');
     expect(typeKind('DECIMAL(12,2)')).toBe('number');
     expect(typeKind('TIMESTAMP WITH TIME ZONE')).toBe('time');
@@ -87,7 +87,7 @@ describe('cells', () => {
     expect(typeKind('INTEGER[]')).toBe('other');
   });
 
-  it('should read a timestamp without a zone as it stands', () => {
+  it('should read a timestamp without a zone as UTC', () => {
     const time = toTime('2001-02-25T00:00:00');
     expect(time).toBe(Date.UTC(2001, 1, 25));
     expect(dataTime(time ?? 0)).toBe('25 Feb 2001');

@@ -1,4 +1,4 @@
-/** How a number of a chart is written; as in the `format` of a Dashboard's chart. */
+/** A number format, as in the `format` field of a dashboard chart. */
 export interface NumberFormat {
   kind?: 'Number' | 'Percent' | 'Bytes' | 'Duration' | 'Date' | 'Money' | 'Identifier' | null;
   decimals?: number | null;
@@ -19,10 +19,10 @@ function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
   return format;
 }
 
-/** The minus sign of typography, not the hyphen. */
+/** Replaces a leading hyphen with the typographic minus sign. */
 const trueMinus = (text: string) => text.replace(/^-/, '−');
 
-/** A number with thousands separated; `decimals` fixes them, otherwise at most four. */
+/** Formats a number with thousands separators and `decimals` decimal places (by default, up to four). */
 export function exact(value: number, decimals?: number | null): string {
   const options =
     decimals == null
@@ -33,7 +33,7 @@ export function exact(value: number, decimals?: number | null): string {
 
 const SIZES = ['', 'k', 'M', 'G', 'T'];
 
-/** A number in the unit that fits once it is rounded: 999,999 is 1 M, not 1,000 k. */
+/** Scales a number to the unit that fits after rounding: 999,999 is 1 M, not 1,000 k. */
 function scaled(value: number, decimals: number | null | undefined): { value: number; suffix: string } {
   const round = (v: number) =>
     Number(decimals == null ? v.toPrecision(3) : v.toFixed(Math.min(decimals, 20)));
@@ -46,14 +46,17 @@ function scaled(value: number, decimals: number | null | undefined): { value: nu
   return { value: rest, suffix: SIZES[size] ?? '' };
 }
 
-/** `1.2k`, `35.7M`: for axes and labels. */
+/** Formats a number compactly for axes and labels: `1.2k`, `35.7M`. */
 export function compact(value: number, decimals?: number | null): string {
   const digits = decimals == null ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: decimals };
   const part = scaled(value, decimals);
   return trueMinus(numberFormat(digits).format(part.value)) + part.suffix;
 }
 
-/** An amount with its currency; a unit that is no currency stands behind the number. No currency is assumed. */
+/**
+ * Formats an amount of money. A unit that is not a currency code follows the number; there is no default
+ * currency.
+ */
 function money(value: number, currency: string | null | undefined, decimals: number, short: boolean): string {
   const part = short ? scaled(value, null) : { value, suffix: '' };
   const digits = short ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: decimals };
@@ -64,12 +67,12 @@ function money(value: number, currency: string | null | undefined, decimals: num
   return trueMinus(numberFormat({ style: 'currency', currency, ...digits }).format(part.value)) + part.suffix;
 }
 
-/** A share of one as a percentage, one digit unless told otherwise. */
+/** Formats a fraction as a percentage. */
 export function percent(share: number, decimals = 1): string {
   return `${exact(share * 100, decimals)}%`;
 }
 
-/** Decimal bytes: `1.7 MB`. */
+/** Formats a size in decimal units: `1.7 MB`. */
 export function bytes(count: number): string {
   if (count < 1000) return `${exact(count, 0)} B`;
   const units = ['kB', 'MB', 'GB', 'TB', 'PB'];
@@ -82,10 +85,10 @@ export function bytes(count: number): string {
   return `${exact(value, value < 100 ? 1 : 0)} ${units[unit]}`;
 }
 
-/** `0.4 ms`, `35 ms`, `1.84 s`, `4 h 39 min`. */
+/** Formats a duration: `0.4 ms`, `35 ms`, `1.84 s`, `4 h 39 min`. */
 export function duration(millis: number): string {
   if (millis < 1) return `${exact(millis, 1)} ms`;
-  // The limits are where rounding would write the next unit: 999.6 ms is 1 s.
+  // The thresholds are where rounding reaches the next unit: 999.6 ms is 1 s.
   if (millis < 999.5) return `${exact(millis, 0)} ms`;
   if (millis < 59_950) return `${exact(millis / 1000, millis < 10_000 ? 2 : 1)} s`;
   const seconds = Math.round(millis / 1000);
@@ -104,14 +107,14 @@ const dateTimeFormat = new Intl.DateTimeFormat(LOCALE, {
 });
 const timeFormat = new Intl.DateTimeFormat(LOCALE, { hour: '2-digit', minute: '2-digit', second: '2-digit' });
 
-/** `21 Nov 2026, 09:41:07` in the reader's zone. */
+/** Formats a timestamp in the browser's time zone: `21 Nov 2026, 09:41:07`. */
 export const dateTime = (epochMillis: number) => dateTimeFormat.format(epochMillis);
-/** `09:41:07` in the reader's zone. */
+/** Formats a time in the browser's time zone: `09:41:07`. */
 export const timeOfDay = (epochMillis: number) => timeFormat.format(epochMillis);
-/** The reader's zone, for titles. */
+/** Returns the name of the browser's time zone. */
 export const zone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** `5 min ago`; only to stand beside the exact time. */
+/** Formats a relative time such as `5 min ago`. Always show the exact time as well. */
 export function ago(epochMillis: number, now = Date.now()): string {
   const seconds = Math.max(0, Math.round((now - epochMillis) / 1000));
   if (seconds < 60) return 'just now';
@@ -120,7 +123,7 @@ export function ago(epochMillis: number, now = Date.now()): string {
   return `${Math.floor(seconds / 86_400)} d ago`;
 }
 
-/** What a SQL type is to a reader. */
+/** The category of a SQL type, for formatting and charting. */
 export type TypeKind = 'number' | 'time' | 'boolean' | 'text' | 'other';
 
 export function typeKind(sqlType: string): TypeKind {
@@ -134,7 +137,7 @@ export function typeKind(sqlType: string): TypeKind {
   return 'other';
 }
 
-/** The number in a JSON cell; decimals and large integers travel as text. Null for what is none. */
+/** Converts a JSON cell to a number, or null. Decimals and large integers arrive as strings. */
 export function toNumber(cell: unknown): number | null {
   if (typeof cell === 'number') return cell;
   if (typeof cell === 'boolean') return cell ? 1 : 0;
@@ -143,7 +146,7 @@ export function toNumber(cell: unknown): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
-/** Milliseconds of a date or timestamp in ISO 8601; one without a zone is read as UTC and shown as UTC. */
+/** Parses an ISO 8601 date or timestamp to epoch milliseconds. A value without a zone is read as UTC. */
 export function toTime(cell: unknown): number | null {
   if (typeof cell === 'number') return cell;
   if (typeof cell !== 'string') return null;
@@ -153,7 +156,7 @@ export function toTime(cell: unknown): number | null {
   return Number.isNaN(value) ? null : value;
 }
 
-/** How exactly the times of a column are written. */
+/** The precision with which the timestamps of a column are shown. */
 export type Grain = 'year' | 'month' | 'day' | 'minute' | 'second';
 
 const utc = (options: Intl.DateTimeFormatOptions) =>
@@ -168,12 +171,12 @@ const grains: Record<Grain, Intl.DateTimeFormat> = {
   second: utc({ ...minute, second: '2-digit' }),
 };
 
-/** A data value in time, as stored: midnight is written as a day, unless the column says more exactly. */
+/** Formats a timestamp from the data, in UTC. Without a `grain`, midnight is shown as a date. */
 export function dataTime(millis: number, grain?: Grain): string {
   return grains[grain ?? (millis % 86_400_000 === 0 ? 'day' : 'minute')].format(millis);
 }
 
-/** A number as its chart says. `short` is for axes and labels, where `1.2k` reads better. */
+/** Formats a number with a chart's format. `short` selects the compact form for axes and labels. */
 export function formatNumber(value: number, format?: NumberFormat | null, short = false): string {
   const decimals = format?.decimals;
   switch (format?.kind) {
@@ -205,21 +208,21 @@ const WHOLE = /^(U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?\b|INT\d?\b|LONG|DECIMAL\(\d+
 const FIRST_YEAR = 1900;
 const LAST_YEAR = 2100;
 
-/** Whether the whole numbers of a column name things (an id, a year) and count nothing. */
+/** Whether an integer column holds identifiers, such as IDs or years, rather than quantities. */
 export function isIdentifier(name: string, type: string, cells: unknown[]): boolean {
   if (!WHOLE.test(type)) return false;
-  // `orderId` as well as `order_id`.
+  // Match `orderId` as well as `order_id`.
   if (IDENTIFIERS.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))) return true;
   return areYears(cells);
 }
 
-/** Whether all numbers are years, as far as one can tell. */
+/** Whether all numbers are in the range of plausible years. */
 export function areYears(cells: unknown[]): boolean {
   const years = cells.map(toNumber).filter((value) => value !== null);
   return years.length > 0 && years.every((value) => value >= FIRST_YEAR && value <= LAST_YEAR);
 }
 
-/** The format of a column: that of identifiers where the given one leaves it open. */
+/** Returns the format of a column. If none is configured, identifier columns get the Identifier format. */
 export function columnFormat(
   given: NumberFormat | null | undefined,
   name: string,
@@ -231,7 +234,7 @@ export function columnFormat(
   return open && isIdentifier(name, type, cells) ? { kind: 'Identifier' } : (given ?? null);
 }
 
-/** One cell of a result as text; null stays null, so that the caller can show it as such. */
+/** Formats a result cell. Returns null for null, so that the caller can style it. */
 export function formatCell(cell: unknown, type: string, format?: NumberFormat | null): string | null {
   if (cell === null || cell === undefined) return null;
   if (typeof cell === 'object') return JSON.stringify(cell);
@@ -251,20 +254,20 @@ export function formatCell(cell: unknown, type: string, format?: NumberFormat | 
   return String(cell);
 }
 
-/** A cell of a table: of a double the digits that say something; all of them are in the console. */
+/** Formats a table cell. Floating-point values are rounded; the console shows all their digits. */
 export const tableCell = (cell: unknown, type: string, format?: NumberFormat | null) =>
   formatCell(cell, type, format ?? (/^(DOUBLE|FLOAT|REAL)/i.test(type) ? { kind: 'Number' } : null));
 
-/** Amounts stand right, so that their digits align; what a number names reads as a text. */
+/** Whether a column holds quantities, which are right-aligned. Identifiers are aligned like text. */
 export const isAmount = (type: string, format?: NumberFormat | null) =>
   typeKind(type) === 'number' && format?.kind !== 'Identifier';
 
-/** All digits of a double, its thousands separated. */
+/** Formats a double with all significant digits and thousands separators. */
 function exactCell(value: number): string {
   return trueMinus(numberFormat({ maximumFractionDigits: 12, maximumSignificantDigits: 15 }).format(value));
 }
 
-/** Separates thousands in the text of an exact decimal, without going through a double. */
+/** Adds thousands separators to a decimal string without converting it to a double. */
 function groupDigits(text: string): string {
   const match = /^(-?)(\d+)(\.\d+)?$/.exec(text);
   if (!match) return text;

@@ -14,7 +14,7 @@ function Keys({ run }: { run: (name: string) => void }) {
 
 afterEach(() => setSingleKeys(true));
 
-it('should hear sequences and single letters outside inputs only', async () => {
+it('should handle sequences and single keys only outside inputs', async () => {
   const run = vi.fn();
   const { getByLabelText } = render(<Keys run={run} />);
   const user = userEvent.setup();
@@ -27,7 +27,7 @@ it('should hear sequences and single letters outside inputs only', async () => {
   expect(run).toHaveBeenLastCalledWith('run');
 });
 
-it('should leave single letters alone when they are turned off', async () => {
+it('should ignore single keys when they are disabled', async () => {
   const run = vi.fn();
   render(<Keys run={run} />);
   setSingleKeys(false);

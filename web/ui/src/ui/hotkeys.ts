@@ -1,12 +1,14 @@
 import { useEffect, useRef } from 'react';
 
-/** A key that this screen listens to; shown by `?`. */
+/** A keyboard shortcut of the current page, listed in the `?` dialog. */
 export interface Hotkey {
-  /** As `KeyboardEvent.key`, or two letters with a space between (`g d`), or `mod+k`, `ctrl+.`, `ctrl+Enter`. */
+  /**
+   * A `KeyboardEvent.key`, a two-key sequence (`g d`), or a combination (`mod+k`, `ctrl+.`, `ctrl+Enter`).
+   */
   keys: string;
   does: string;
   run: () => void;
-  /** Also while typing. Only for keys with a modifier. */
+  /** Whether the shortcut also works in text fields. Only for keys with a modifier. */
   inInputs?: boolean;
 }
 
@@ -16,7 +18,7 @@ let first = '';
 let firstAt = 0;
 
 const SINGLES_KEY = 'weir.single-keys';
-/** Whether single letters are shortcuts; some people need them off (WCAG 2.1.4). */
+/** Whether single-key shortcuts are enabled. WCAG 2.1.4 requires that users can turn them off. */
 export const singleKeysOn = () => localStorage.getItem(SINGLES_KEY) !== 'off';
 export const setSingleKeys = (on: boolean) => localStorage.setItem(SINGLES_KEY, on ? 'on' : 'off');
 
@@ -26,7 +28,7 @@ const typing = (target: EventTarget | null) =>
     /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) ||
     !!target.closest('.cm-editor'));
 
-/** What a keyboard event is called in `Hotkey.keys`. */
+/** Returns the name of a keyboard event in the syntax of `Hotkey.keys`. */
 export function keyName(event: KeyboardEvent): string {
   if (!event.ctrlKey && !event.metaKey) return event.key;
   const mod = event.key === 'k' ? 'mod' : 'ctrl';
@@ -62,7 +64,7 @@ export function handleKey(event: KeyboardEvent) {
 
 if (typeof window !== 'undefined') window.addEventListener('keydown', handleKey);
 
-/** Listens while the component is there. */
+/** Registers shortcuts while the component is mounted. */
 export function useHotkeys(keys: Hotkey[]) {
   const holder = useRef(keys);
   holder.current = keys;
@@ -74,5 +76,5 @@ export function useHotkeys(keys: Hotkey[]) {
   }, []);
 }
 
-/** Every key that works now. */
+/** Returns all registered shortcuts. */
 export const activeHotkeys = (): Hotkey[] => [...active].flatMap((keys) => keys.current);

@@ -1,4 +1,4 @@
-/** The points of a line without axes through `values`, for an SVG of that size. */
+/** Returns the `points` attribute of a sparkline through `values`, for an SVG of the given size. */
 export function polyline(values: number[], width: number, height: number): string {
   const min = Math.min(...values);
   const span = Math.max(...values) - min || 1;

@@ -4,7 +4,7 @@ import { sqlPieces, tableName } from './sql.ts';
 const kinds = (sql: string) => Object.fromEntries(sqlPieces(sql).map((p) => [p.text, p.kind]));
 
 describe('sqlPieces', () => {
-  it('should lose nothing', () => {
+  it('should be lossless', () => {
     const sql = "SELECT 'it''s', \"a b\", 1.5e3 -- note\nFROM t /* c */ WHERE x = $1";
     expect(
       sqlPieces(sql)
@@ -13,7 +13,7 @@ describe('sqlPieces', () => {
     ).toBe(sql);
   });
 
-  it('should tell keywords, functions, texts and numbers', () => {
+  it('should classify keywords, functions, strings and numbers', () => {
     expect(kinds("SELECT count(*) FROM t WHERE a = 'x' AND b > 3")).toMatchObject({
       SELECT: 'k',
       count: 'f',
@@ -22,14 +22,14 @@ describe('sqlPieces', () => {
     });
   });
 
-  it('should take DATE for a keyword only before a literal', () => {
+  it('should treat DATE as a keyword only before a literal', () => {
     expect(kinds('CAST(date AS x)').date).not.toBe('k');
     expect(kinds("DATE '2001-01-01'").DATE).toBe('k');
   });
 });
 
 describe('tableName', () => {
-  it('should write what the engine reads', () => {
+  it('should be quoted only where necessary', () => {
     expect(tableName('default', 'flights')).toBe('flights');
     expect(tableName('ops', 'Flüge "x"')).toBe('ops."Flüge ""x"""');
     expect(tableName('order', 'select')).toBe('"order"."select"');

@@ -1,10 +1,10 @@
-/** A piece of a statement and how to colour it; the empty class is plain text. */
+/** A SQL token and its CSS class for highlighting; the empty class is plain text. */
 export interface SqlPiece {
   text: string;
   kind: '' | 'k' | 'f' | 's' | 'n' | 'co';
 }
 
-/** Words of the language, for colours and completion. */
+/** SQL keywords, for highlighting and completion. */
 export const KEYWORDS =
   `ADD ALL ALTER ANALYZE AND ANTI ANY AS ASC ASOF BETWEEN BY CASE CAST COLUMN COPY CREATE CROSS CUBE CURRENT DATE DEFAULT DELETE DESC
   DESCRIBE DISTINCT DROP ELSE END EXCEPT EXCLUDE EXISTS EXPLAIN FALSE FILTER FIRST FOLLOWING FOR FROM FULL GROUP GROUPING HAVING ILIKE IN
@@ -14,7 +14,7 @@ export const KEYWORDS =
     /\s+/,
   );
 const keywords = new Set(KEYWORDS);
-/** Words that are keywords only before a literal; elsewhere they are as likely a column. */
+/** Words that are keywords only before a literal; elsewhere they are usually column names. */
 const LITERAL_WORDS = new Set(['DATE', 'TIMESTAMP', 'INTERVAL']);
 
 /** Follows the engine's SqlLexer. A string, name or comment that is not closed extends to the end. */
@@ -29,7 +29,7 @@ const PIECES = new RegExp(
   'gu',
 );
 
-/** The end of the block comment that begins at `start`; comments nest. -1 if it is not closed. */
+/** Returns the end of the block comment at `start`, or -1 if it is not closed. Comments nest. */
 function commentEnd(sql: string, start: number): number {
   const marks = /\/\*|\*\//g;
   marks.lastIndex = start;
@@ -46,7 +46,7 @@ function isKeyword(word: string, next: string): boolean {
   return keywords.has(upper) && (!LITERAL_WORDS.has(upper) || /^\s*['\d]/.test(next));
 }
 
-/** Functions that are offered while writing; the engine knows many more. */
+/** The functions that completion offers; the engine supports many more. */
 export const FUNCTIONS =
   `abs any_value approx_count_distinct arg_max arg_min array_agg avg bool_and bool_or ceil coalesce concat contains corr
   count count_if date_diff date_part date_trunc day dayname dayofweek dense_rank ends_with extract first floor format generate_series greatest
@@ -55,7 +55,7 @@ export const FUNCTIONS =
   round row_number rpad second sign split_part sqrt starts_with stddev strftime string_agg strptime substr sum trim trunc try_cast unnest upper
   variance week year`.split(/\s+/);
 
-/** Cuts a statement into pieces for colouring. Joined, the pieces are the statement. */
+/** Splits SQL into tokens. Concatenating the tokens gives back the input. */
 export function sqlPieces(sql: string): SqlPiece[] {
   const pieces: SqlPiece[] = [];
   let at = 0;
@@ -78,11 +78,11 @@ export function sqlPieces(sql: string): SqlPiece[] {
   return pieces;
 }
 
-/** Words of the language that may be columns as they are. */
+/** Keywords that are valid as unquoted column names. */
 const COLUMN_WORDS = new Set(['DATE', 'TIMESTAMP', 'KEY', 'FIRST', 'LAST']);
 const needsQuotes = (upper: string) => keywords.has(upper) && !COLUMN_WORDS.has(upper);
 
-/** A name as a statement has to write it: in quotes when it is no plain identifier or a word of the language. */
+/** Quotes an identifier if it is a keyword or contains special characters. */
 export const quoted = (name: string) =>
   /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !needsQuotes(name.toUpperCase())
     ? name
@@ -90,6 +90,6 @@ export const quoted = (name: string) =>
 
 const DEFAULT_NAMESPACE = 'default';
 
-/** A table as a statement names it; the default namespace goes without saying. */
+/** Returns the SQL name of a table, omitting the default namespace. */
 export const tableName = (namespace: string, table: string) =>
   namespace === DEFAULT_NAMESPACE ? quoted(table) : `${quoted(namespace)}.${quoted(table)}`;

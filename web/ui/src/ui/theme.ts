@@ -3,7 +3,7 @@ import tokens from './tokens.json';
 
 export type ThemeChoice = 'light' | 'dark' | 'system';
 export type Theme = 'light' | 'dark';
-/** Colours of a theme; `cat`, `seq` and `div` are palettes. */
+/** The colors of a theme. `cat`, `seq` and `div` are the categorical, sequential and diverging palettes. */
 export type Tokens = typeof tokens.light;
 
 const KEY = 'weir.theme';
@@ -34,7 +34,7 @@ export function chooseTheme(next: ThemeChoice) {
   try {
     localStorage.setItem(KEY, next);
   } catch {
-    // It then lasts for this page only.
+    // Storage is unavailable; the choice lasts as long as the page.
   }
   apply();
 }

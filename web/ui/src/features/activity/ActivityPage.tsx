@@ -16,7 +16,7 @@ const QUERIES_MAX = 200;
 const RUNNING_REFETCH_MILLIS = 2000;
 const IDLE_REFETCH_MILLIS = 10_000;
 
-/** `On-time performance / by-origin`, or what kind of door it came through. */
+/** Describes the origin of a query: `On-time performance / by-origin`, or the client type if unnamed. */
 export function originText({ origin }: QueryStatus): string {
   const kind = origin.kind.toLowerCase().replaceAll('_', ' ');
   if (!origin.name) return kind;
@@ -24,7 +24,7 @@ export function originText({ origin }: QueryStatus): string {
   return origin.part ? `${name} / ${origin.part}` : name;
 }
 
-/** Every query that ran, newest first; the chosen one's profile beside. */
+/** Lists queries, newest first, next to the profile of the selected query. */
 export function ActivityPage({ id }: { id: string | undefined }) {
   const [, navigate] = useLocation();
   const [text, setText] = useState('');
@@ -52,10 +52,10 @@ export function ActivityPage({ id }: { id: string | undefined }) {
     { keys: 'k', does: 'Previous query', run: () => step(-1) },
     {
       keys: 'x',
-      does: 'Cancel the query',
+      does: 'Cancel query',
       run: () => chosen && !isFinal(chosen.state) && void cancelQuery(chosen.id),
     },
-    { keys: '/', does: 'Find', run: () => document.querySelector<HTMLElement>('.activity-find')?.focus() },
+    { keys: '/', does: 'Search', run: () => document.querySelector<HTMLElement>('.activity-find')?.focus() },
   ]);
 
   return (
@@ -68,19 +68,19 @@ export function ActivityPage({ id }: { id: string | undefined }) {
         <span className="grow" />
         <input
           className="field activity-find"
-          placeholder="Find by text, origin or state"
-          aria-label="Find a query"
+          placeholder="Search by SQL, origin or state"
+          aria-label="Search queries"
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
       </header>
       <div className={`activity ${chosen ? 'has-profile' : ''}`}>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it. */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
         <section className="scroll" id={ACTIVITY_PANEL} aria-label="Queries" tabIndex={0}>
           {queries.error && <ErrorNote error={queries.error} />}
           {queries.isPending && <Loading />}
           {queries.data && shown.length === 0 && (
-            <p className="note mut">{wanted ? 'No query matches.' : 'No query has run yet.'}</p>
+            <p className="note mut">{wanted ? 'No matching queries.' : 'No queries have run yet.'}</p>
           )}
           {shown.length > 0 && <QueryTable queries={shown} chosen={id} onChoose={choose} />}
         </section>
@@ -106,9 +106,9 @@ function QueryTable({ queries, chosen, onChoose }: QueryTableProps) {
           <th title={`Times in ${zone()}`}>Submitted</th>
           <th>State</th>
           <th>Query</th>
-          <th>From</th>
-          <th>Who</th>
-          <th className="r">Took</th>
+          <th>Origin</th>
+          <th>User</th>
+          <th className="r">Duration</th>
           <th className="r">Rows</th>
           <th className="r">Read</th>
         </tr>

@@ -1,7 +1,7 @@
 import { useLocation } from 'wouter';
 import { Tabs } from '../../ui/Tabs.tsx';
 
-/** Id of the panel below the tabs, on each of their pages. */
+/** ID of the tab panel on both activity pages. */
 export const ACTIVITY_PANEL = 'activity-panel';
 
 const TABS = [
@@ -9,7 +9,7 @@ const TABS = [
   { name: 'jobs' as const, title: 'Jobs' },
 ];
 
-/** What runs because somebody waits for it, and what runs by itself. */
+/** Switches between interactive queries and background jobs. */
 export function ActivityTabs({ selected }: { selected: 'queries' | 'jobs' }) {
   const [, navigate] = useLocation();
   return (

@@ -23,17 +23,17 @@ const TONES: Record<Job['state'], string> = {
 
 const isOver = (job: Job) => job.state !== 'QUEUED' && job.state !== 'RUNNING';
 
-/** Where a job is, in words: `running 40 %`, `tries again at 10:05`. */
+/** Returns the status label of a job, such as `running 40 %` or `retrying`. */
 export function jobState(job: Job, now = Date.now()): string {
   if (job.state === 'SUCCEEDED') return 'done';
   if (job.stopping) return 'stopping';
   if (job.state === 'RUNNING' && job.percent >= 0) return `running ${Math.round(job.percent)} %`;
-  if (job.state === 'QUEUED' && job.attempt > 0) return 'tries again';
-  if (job.state === 'QUEUED' && job.dueEpochMillis > now) return 'waits for its time';
+  if (job.state === 'QUEUED' && job.attempt > 0) return 'retrying';
+  if (job.state === 'QUEUED' && job.dueEpochMillis > now) return 'scheduled';
   return job.state.toLowerCase();
 }
 
-/** Jobs, newest first: what goes on without anybody waiting for it. */
+/** Lists background jobs, newest first. */
 export function JobsPage() {
   const client = useQueryClient();
   const jobs = useQuery({
@@ -59,13 +59,13 @@ export function JobsPage() {
         <ActivityTabs selected="jobs" />
       </header>
       <div className="activity">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it. */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
         <section className="scroll" id={ACTIVITY_PANEL} aria-label="Jobs" tabIndex={0}>
           {(jobs.error ?? steer.error) && <ErrorNote error={jobs.error ?? steer.error} />}
           {jobs.isPending && <Loading />}
           {jobs.data?.length === 0 && (
             <p className="note mut">
-              No job yet. Notebooks with a schedule make them, and statements that run in the background.
+              No jobs yet. Scheduled notebooks and background statements appear here.
             </p>
           )}
           {jobs.data && jobs.data.length > 0 && (
@@ -91,8 +91,8 @@ function JobTable({ jobs, onSteer, onOpen }: JobTableProps) {
           <th title={`Times in ${zone()}`}>Created</th>
           <th>State</th>
           <th>Job</th>
-          <th>Who</th>
-          <th className="r">Took</th>
+          <th>User</th>
+          <th className="r">Duration</th>
           <th>
             <span className="sr">Actions</span>
           </th>

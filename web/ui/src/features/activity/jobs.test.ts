@@ -23,7 +23,7 @@ const job = (change: Partial<Job>): Job => ({
   ...change,
 });
 
-it('should say where a job is', () => {
+it('should describe the state of a job', () => {
   expect(jobState(job({}))).toBe('running');
   expect(jobState(job({ percent: 39.6 }))).toBe('running 40 %');
   expect(jobState(job({ stopping: true }))).toBe('stopping');

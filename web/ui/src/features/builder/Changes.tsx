@@ -1,6 +1,6 @@
-/** What is different, a line for each part. */
+/** Lists the differences between two versions, one per line. */
 export function Changes({ lines }: { lines: string[] }) {
-  if (lines.length === 0) return <p>Nothing: both are the same.</p>;
+  if (lines.length === 0) return <p>No differences.</p>;
   return (
     <ul className="changes">
       {lines.map((line) => (

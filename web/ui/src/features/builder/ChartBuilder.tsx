@@ -12,7 +12,7 @@ import type { Builder } from './useBuilder.ts';
 import '../dashboards/dashboards.css';
 import './builder.css';
 
-/** Makes one chart: choices on the left, the chart on the right, which follows every choice at once. */
+/** The chart builder: settings on the left, a live preview on the right. */
 export function ChartBuilder({ builder, filters }: { builder: Builder; filters: FilterSpec[] }) {
   const { chart, question, rows } = builder;
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
@@ -50,7 +50,7 @@ function TableSelect({ builder, tables }: { builder: Builder; tables: TableChoic
   const namespaces = [...new Set(tables.map((table) => table.namespace))];
   return (
     <fieldset>
-      <legend>From</legend>
+      <legend>Source</legend>
       <select
         className="field"
         aria-label="Table"
@@ -75,7 +75,7 @@ function TableSelect({ builder, tables }: { builder: Builder; tables: TableChoic
               ))}
           </optgroup>
         ))}
-        <option value={BY_HAND}>SQL written by hand</option>
+        <option value={BY_HAND}>Custom SQL</option>
       </select>
     </fieldset>
   );

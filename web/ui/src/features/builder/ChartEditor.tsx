@@ -11,11 +11,11 @@ interface ChartEditorProps {
   onCancel: () => void;
 }
 
-/** One chart of a dashboard in the builder, in place of the dashboard. */
+/** Opens one chart of a dashboard in the chart builder, replacing the dashboard editor. */
 export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEditorProps) {
   const builder = useBuilder(chart, spec.namespace, isNew);
   const done = () => onDone(builder.chart);
-  useHotkeys([{ keys: 'ctrl+s', does: 'Take the chart', run: done, inInputs: true }]);
+  useHotkeys([{ keys: 'ctrl+s', does: 'Apply changes', run: done, inInputs: true }]);
   return (
     <>
       <header className="page-head">
@@ -29,7 +29,7 @@ export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEdito
           Cancel
         </button>
         <button type="button" className="btn primary" disabled={!builder.chart.sql} onClick={done}>
-          {isNew ? 'Add to the dashboard' : 'Done'}
+          {isNew ? 'Add to dashboard' : 'Done'}
         </button>
       </header>
       <ChartBuilder builder={builder} filters={spec.filters ?? []} />

@@ -1,30 +1,30 @@
 import type { ChartSpec, Encoding, ResultColumn } from '../../api/types.ts';
 
-/** What the encodings of a kind mean to a reader; those that are not named are not used. */
+/** Labels of the encoding channels of each chart type. The type ignores channels that are not listed. */
 const ROLES: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, string>>>> = {
-  BigNumber: { value: 'Figure', x: 'Trend along', y: 'Trend of', compare: 'Compared with' },
-  HeatMap: { x: 'Across', y: 'Down', value: 'Colour' },
+  BigNumber: { value: 'Value', x: 'Trend axis', y: 'Trend value', compare: 'Compare with' },
+  HeatMap: { x: 'X axis', y: 'Y axis', value: 'Color' },
   Pie: { x: 'Slices', value: 'Size' },
-  Scatter: { x: 'Across', y: 'Up', size: 'Size', series: 'Colour', label: 'Name' },
+  Scatter: { x: 'X axis', y: 'Y axis', size: 'Size', series: 'Color', label: 'Label' },
   Histogram: { x: 'Bins', y: 'Count' },
-  BoxPlot: { x: 'Across', y: 'Five figures' },
-  Calendar: { x: 'Days', value: 'Colour' },
+  BoxPlot: { x: 'X axis', y: 'Five-number summary' },
+  Calendar: { x: 'Date', value: 'Color' },
   Funnel: { x: 'Steps', value: 'Size' },
-  Treemap: { x: 'Areas', value: 'Size', series: 'In groups of' },
-  Sankey: { x: 'From', y: 'To', value: 'Width' },
-  PointMap: { x: 'Longitude', y: 'Latitude', size: 'Size', value: 'Colour', series: 'Group', label: 'Name' },
-  RegionMap: { x: 'Countries', value: 'Colour' },
-  PivotTable: { x: 'Columns', y: 'Rows', value: 'Cells', values: 'More cells' },
+  Treemap: { x: 'Category', value: 'Size', series: 'Group by' },
+  Sankey: { x: 'Source', y: 'Target', value: 'Width' },
+  PointMap: { x: 'Longitude', y: 'Latitude', size: 'Size', value: 'Color', series: 'Group', label: 'Label' },
+  RegionMap: { x: 'Country', value: 'Color' },
+  PivotTable: { x: 'Columns', y: 'Rows', value: 'Values', values: 'More values' },
   Table: {},
 };
 const LINES: Partial<Record<keyof Encoding, string>> = {
-  x: 'Across',
-  y: 'Up',
+  x: 'X axis',
+  y: 'Y axis',
   series: 'Split by',
-  compare: 'Compared with',
+  compare: 'Compare with',
 };
 
-/** As the resource allows. */
+/** The largest `limit` that the Dashboard resource accepts. */
 const LIMIT_MAX = 100_000;
 
 interface ColumnsPanelProps {
@@ -33,7 +33,7 @@ interface ColumnsPanelProps {
   onChange: (part: Partial<ChartSpec>) => void;
 }
 
-/** Which column of a statement's rows is drawn as what. */
+/** Maps the result columns of a custom SQL query to encoding channels. */
 export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
   const roles = Object.entries(ROLES[chart.type] ?? LINES) as [keyof Encoding, string][];
   const encoding = chart.encoding ?? {};
@@ -56,7 +56,7 @@ export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
           role === 'values' ||
           (role === 'y' && !['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PointMap'].includes(chart.type));
         const chosen = Array.isArray(value) ? value : value ? [value] : [];
-        // Several measures are several lines: one more choice for each that there is.
+        // A channel that takes several columns gets one extra, empty selector for adding the next.
         const slots = several ? [...chosen, ''] : [chosen[0] ?? ''];
         return slots.map((name, i) => (
           <label key={`${role}-${name}`} className="slot">

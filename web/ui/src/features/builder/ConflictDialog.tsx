@@ -10,13 +10,13 @@ import type { Draft } from './useDraft.ts';
 interface ConflictDialogProps {
   slug: string;
   draft: Draft;
-  /** Saves over the version that is stored now. */
+  /** Overwrites the currently stored version. */
   onMine: (version: number) => void;
   onCopy: () => void;
   onClose: () => void;
 }
 
-/** Two people changed one dashboard: the second one sees both versions and chooses. Nothing is lost by itself. */
+/** Resolves a concurrent edit: shows the differences and lets the user choose which version to keep. */
 export function ConflictDialog({ slug, draft, onMine, onCopy, onClose }: ConflictDialogProps) {
   const theirs = useQuery({
     queryKey: ['conflict', slug],
@@ -26,16 +26,16 @@ export function ConflictDialog({ slug, draft, onMine, onCopy, onClose }: Conflic
   });
   const stored = theirs.data?.resource.spec;
   return (
-    <Dialog label="Somebody else saved this dashboard" className="wide-dialog" onClose={onClose}>
+    <Dialog label="Another user saved this dashboard" className="wide-dialog" onClose={onClose}>
       <div className="card-head">
-        <h2 className="grow">Somebody else saved this dashboard meanwhile</h2>
+        <h2 className="grow">Another user saved this dashboard</h2>
       </div>
       {theirs.error && <ErrorNote error={theirs.error} />}
       {theirs.isPending && <Loading />}
       {theirs.data && stored && (
         <>
           <div className="note">
-            <p>Yours differs from what is stored now:</p>
+            <p>Your version differs from the saved version:</p>
             <Changes lines={changesBetween(stored, draft.spec)} />
           </div>
           <div className="dialog-foot">
@@ -47,10 +47,10 @@ export function ConflictDialog({ slug, draft, onMine, onCopy, onClose }: Conflic
                 onClose();
               }}
             >
-              Take theirs
+              Discard my changes
             </button>
             <button type="button" className="btn" onClick={onCopy}>
-              Save mine as a copy
+              Save as a copy
             </button>
             <button
               type="button"
@@ -60,7 +60,7 @@ export function ConflictDialog({ slug, draft, onMine, onCopy, onClose }: Conflic
                 onMine(theirs.data.version);
               }}
             >
-              Save mine over theirs
+              Overwrite
             </button>
           </div>
         </>

@@ -21,7 +21,7 @@ import { useDraft } from './useDraft.ts';
 import '../dashboards/dashboards.css';
 import './editor.css';
 
-/** Changes a dashboard, or makes one: empty, or with the content of another (`?copy=`). */
+/** Edits a dashboard, or creates one, either empty or as a copy of another (`?copy=`). */
 export function DashboardEditor({ slug }: { slug?: string }) {
   const [search] = useSearchParams();
   const from = slug ?? search.get('copy');
@@ -60,12 +60,12 @@ export function DashboardEditor({ slug }: { slug?: string }) {
 
 interface WorkshopProps {
   person: string;
-  /** What is stored under the address; absent for a new dashboard. */
+  /** The saved dashboard; undefined for a new dashboard. */
   stored: DashboardAnswer | undefined;
   spec: DashboardSpec;
 }
 
-/** What is open over the dashboard: a chart, by name, or a new one. */
+/** The chart or text card that is being edited. */
 type Open = { chart: ChartSpec; isNew: boolean };
 
 function Workshop({ person, stored, spec: given }: WorkshopProps) {
@@ -87,7 +87,7 @@ function Workshop({ person, stored, spec: given }: WorkshopProps) {
     return () => window.removeEventListener('beforeunload', ask);
   }, [draft.dirty]);
 
-  /** A chart that shares its query keeps it, as long as its statement stays the same. */
+  /** Applies an edited chart. A reference to a shared query is preserved if the SQL is unchanged. */
   const put = (chart: ChartSpec, isNew: boolean) => {
     const old = spec.charts.find((one) => one.name === chart.name);
     const shared = old?.query && sqlOfChart(spec, old) === chart.sql;
@@ -125,15 +125,13 @@ function Workshop({ person, stored, spec: given }: WorkshopProps) {
       <TabsEditor spec={spec} selected={shownTab} onSelect={setTab} onChange={change} />
       {draft.restoredAt !== null && draft.dirty && (
         <div className="address-note" role="status">
-          <span className="grow">
-            Your changes of {dateTime(draft.restoredAt)} were not saved yet. Here they are.
-          </span>
+          <span className="grow">Restored your unsaved changes from {dateTime(draft.restoredAt)}.</span>
           <button
             type="button"
             className="btn small"
             onClick={() => draft.rebase({ spec: given, version: stored?.version ?? 0 }, false)}
           >
-            Drop them
+            Discard changes
           </button>
         </div>
       )}

@@ -5,7 +5,6 @@ import { changesBetween, resourceOf } from './draft.ts';
 import { tellStored } from './save.ts';
 import { VersionsDialog } from './VersionsDialog.tsx';
 
-/** The versions of a dashboard. */
 export function DashboardVersions({
   dashboard: { slug, resource, version, editable },
   onClose,

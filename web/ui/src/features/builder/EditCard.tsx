@@ -20,16 +20,16 @@ interface EditCardProps extends CardActions {
   onKeyDown: (event: React.KeyboardEvent) => void;
 }
 
-/** A chart while its dashboard is edited: drawn as it will be, with what can be done to it. */
+/** A chart card in the dashboard editor, with its edit actions. */
 export function EditCard({ slug, spec, stored, chart, onKeyDown, ...actions }: EditCardProps) {
   const title = chart.title || chart.name;
   const tabs = (spec.tabs ?? []).filter((tab) => tab.name !== tabOf(spec, chart));
   return (
     <section
       className={`card chart-card edit-card ${chart.type === 'BigNumber' ? 'figure-card' : ''}`}
-      aria-label={`${title}. Alt and arrows move it, Shift, Alt and arrows resize it, Enter opens it.`}
+      aria-label={`${title}. Alt+arrow keys move the card, Shift+Alt+arrow keys resize it, Enter edits it.`}
       data-chart={chart.name}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: its keys move it.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the card is moved with the keyboard.
       tabIndex={0}
       onKeyDown={(event) => {
         if (event.target === event.currentTarget && event.key === 'Enter') actions.onEdit(chart);
@@ -88,7 +88,7 @@ interface PictureProps {
   chart: ChartSpec;
 }
 
-/** What is drawn. Rendered again only when the chart itself changes: moving one moves none of the others' pixels. */
+/** The content of a card. Memoized so that moving one card does not re-render the other charts. */
 const Picture = memo(
   function Picture({ slug, spec, stored, chart }: PictureProps) {
     if (chart.type === 'Text') {
@@ -99,7 +99,7 @@ const Picture = memo(
       );
     }
     const before = stored?.charts.find((old) => old.name === chart.name);
-    // The rows of an unchanged statement are there already: the page that led here has shown them.
+    // If the SQL is unchanged, reuse the rows that the dashboard page has already loaded.
     return before && stored && sqlOfChart(stored, before) === sqlOfChart(spec, chart) ? (
       <StoredRows slug={slug} chart={chart} />
     ) : (

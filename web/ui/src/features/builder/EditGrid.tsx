@@ -5,17 +5,17 @@ import { withLayout } from './draft.ts';
 import { EditCard } from './EditCard.tsx';
 import { afterKey, COLUMNS, fromGrid, toGrid } from './moves.ts';
 
-/** As `.dashboard-grid` has them, so that a dashboard looks the same while it is edited. */
+/** Must match `.dashboard-grid`, so that a dashboard looks the same in the editor. */
 const ROW_PX = 8;
 const GAP_PX = 12;
-/** Narrower than this, charts stand below one another and cannot be moved. */
+/** Below this width, charts are stacked and cannot be moved. */
 const NARROW_PX = 640;
 
 export interface CardActions {
   onEdit: (chart: ChartSpec) => void;
   onDuplicate: (chart: ChartSpec) => void;
   onRemove: (chart: ChartSpec) => void;
-  /** Puts it onto another tab. */
+  /** Moves the chart to another tab. */
   onTab: (chart: ChartSpec, tab: string) => void;
 }
 
@@ -32,7 +32,7 @@ const key = (items: LayoutItem[]) =>
     [...items].sort((a, b) => a.chart.localeCompare(b.chart)).map((i) => [i.chart, i.x, i.y, i.w, i.h]),
   );
 
-/** The charts of one tab, to be moved by their heads and resized at their corners, or with the arrow keys. */
+/** The editable grid of one tab. Cards are dragged by the header and resized at the edges, or by keyboard. */
 export function EditGrid({ slug, spec, stored, tab, onChange, ...actions }: EditGridProps) {
   const { width, containerRef, mounted } = useContainerWidth();
   const items = layoutOn(spec, tab);

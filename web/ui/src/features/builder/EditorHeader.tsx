@@ -23,7 +23,7 @@ interface EditorHeaderProps {
   onClose: () => void;
 }
 
-/** The title to write on, what can be added, undo, and the way out: save or leave. */
+/** The toolbar of the dashboard editor: title, undo and redo, settings, add, discard and save. */
 export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: EditorHeaderProps) {
   const { spec, undo, redo } = draft;
   const client = useQueryClient();
@@ -62,7 +62,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
           <h1 className="sr">Edit {spec.title}</h1>
           <input
             className="title-input grow"
-            aria-label="Title of the dashboard"
+            aria-label="Dashboard title"
             value={spec.title}
             maxLength={200}
             onChange={(event) => draft.change({ ...spec, title: event.target.value })}
@@ -89,7 +89,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
           <Redo2 size={16} aria-hidden="true" />
         </button>
         <Popover
-          title="Settings of the dashboard"
+          title="Dashboard settings"
           label="Settings"
           align="right"
           width={320}

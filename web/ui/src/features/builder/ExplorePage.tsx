@@ -12,7 +12,7 @@ import { ChartBuilder } from './ChartBuilder.tsx';
 import { useAddToDashboard, useDashboards } from './save.ts';
 import { useBuilder } from './useBuilder.ts';
 
-/** A chart by itself, from a table (`?table=`) or a statement (`?sql=`), until it is put onto a dashboard. */
+/** Builds a chart from a table (`?table=`) or a query (`?sql=`) before it is saved to a dashboard. */
 export function ExplorePage() {
   const [search] = useSearchParams();
   const table = search.get('table');
@@ -48,7 +48,7 @@ export function ExplorePage() {
   );
 }
 
-/** Draws the table of the address, once, as soon as the catalog knows it. */
+/** Selects the table from the URL once, as soon as the catalog has loaded. */
 function useFirstTable(builder: ReturnType<typeof useBuilder>, table: string | null) {
   const begun = useRef(false);
   const { tables, chooseTable } = builder;
@@ -92,7 +92,7 @@ function SaveForm({ chart }: { chart: ChartSpec }) {
       <label>
         <span className="sm t2">Dashboard</span>
         <select className="field" value={slug} onChange={(event) => setSlug(event.target.value)}>
-          <option value={NEW}>A new one</option>
+          <option value={NEW}>New dashboard</option>
           {own.map((dashboard) => (
             <option key={dashboard.slug} value={dashboard.slug}>
               {dashboard.title}
@@ -102,7 +102,7 @@ function SaveForm({ chart }: { chart: ChartSpec }) {
       </label>
       {slug === NEW && (
         <label>
-          <span className="sm t2">Its title</span>
+          <span className="sm t2">Title</span>
           <input
             className="field"
             required
@@ -114,7 +114,7 @@ function SaveForm({ chart }: { chart: ChartSpec }) {
       )}
       {managed && (
         <p className="sm warn">
-          This one follows a file, Git or kubectl and is changed there. Choose another.
+          This dashboard is managed by a file, Git or kubectl and cannot be edited here. Choose another.
         </p>
       )}
       {save.error && <ErrorNote error={save.error} />}

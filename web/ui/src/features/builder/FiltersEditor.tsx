@@ -8,7 +8,7 @@ import type { KnownField, TableChoice } from './start.ts';
 import { useFields } from './useBuilder.ts';
 
 interface FiltersEditorProps {
-  /** What else can be added in this bar. */
+  /** Additional controls at the end of the filter bar. */
   children?: ReactNode;
   spec: DashboardSpec;
   onChange: (spec: DashboardSpec) => void;
@@ -19,7 +19,7 @@ const typeFor = (field: KnownField): FilterSpec['type'] => {
   return kind === 'time' ? 'DateRange' : kind === 'number' && !field.key ? 'Range' : 'Values';
 };
 
-/** Tables that the charts read come first: a filter on another one would change nothing. */
+/** Returns the tables that the charts mention. A filter on any other table would have no effect. */
 function tablesInUse(spec: DashboardSpec, tables: TableChoice[]): TableChoice[] {
   const text = spec.charts.map((chart) => sqlOfChart(spec, chart).toLowerCase()).join('\n');
   const words = new Set(text.split(/[^\p{L}\p{N}_]+/u));
@@ -28,7 +28,7 @@ function tablesInUse(spec: DashboardSpec, tables: TableChoice[]): TableChoice[] 
   );
 }
 
-/** The filters of a dashboard as it is edited: add one by its column, name it, take it away. */
+/** Adds, renames and removes the filters of a dashboard. */
 export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) {
   const { tables } = useFields(undefined);
   const filters = spec.filters ?? [];
@@ -43,7 +43,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
       column: field.name,
     };
     const filter: FilterSpec = { name, title, type: typeFor(field), targets: [target] };
-    // A click on a value of the column sets the filter, as people expect of it.
+    // Charts with this column on the x axis cross-filter on the new filter by default.
     const charts = spec.charts.map((chart) =>
       !chart.crossFilter && filter.type === 'Values' && chart.encoding?.x === field.name
         ? { ...chart, crossFilter: { filter: name, field: field.name } }
@@ -93,7 +93,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
                   onChange(removeFilter(spec, filter.name));
                 }}
               >
-                Remove the filter
+                Remove filter
               </button>
             </div>
           )}
@@ -131,7 +131,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
               </section>
             ))}
             {tablesInUse(spec, tables).length === 0 && (
-              <p className="note mut">Add a chart first: a filter narrows the tables that charts read.</p>
+              <p className="note mut">Add a chart first: filters apply to the tables that charts read.</p>
             )}
           </div>
         )}

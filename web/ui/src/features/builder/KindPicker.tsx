@@ -25,20 +25,20 @@ const ICONS: Record<string, typeof Hash> = {
   Number: Hash,
   Line: ChartLine,
   Area: ChartArea,
-  Bars: ChartColumn,
-  Stacked: ChartColumnStacked,
+  Bar: ChartColumn,
+  'Stacked bar': ChartColumnStacked,
   Ranking: ChartBar,
   Pie: ChartPie,
   Histogram: ChartNoAxesColumn,
   'Heat map': Grid3x3,
   Scatter: ChartScatter,
-  Boxes: ChartCandlestick,
+  'Box plot': ChartCandlestick,
   Calendar: CalendarDays,
   Funnel,
   Treemap: LayoutGrid,
-  Streams: Waypoints,
-  Countries: Globe,
-  Points: MapPin,
+  Sankey: Waypoints,
+  'Region map': Globe,
+  'Point map': MapPin,
   'Pivot table': TableProperties,
   Table,
 };
@@ -49,11 +49,11 @@ interface KindPickerProps {
   onChoose: (kind: Kind) => void;
 }
 
-/** Every kind of chart. One that the rows do not suit says what it needs. */
+/** Selects the chart type. A type that does not fit the data is disabled and shows its requirements. */
 export function KindPicker({ can, kind, onChoose }: KindPickerProps) {
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset brings a frame.
-    <div className="kinds" role="group" aria-label="Kind of chart">
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border.
+    <div className="kinds" role="group" aria-label="Chart type">
       {KINDS.map((one) => {
         const Icon = ICONS[one.name] ?? Table;
         const fits = can(one);
@@ -63,7 +63,7 @@ export function KindPicker({ can, kind, onChoose }: KindPickerProps) {
             type="button"
             aria-pressed={one === kind}
             aria-disabled={!fits}
-            title={fits ? one.name : `Needs ${one.needs}`}
+            title={fits ? one.name : `Requires ${one.needs}`}
             onClick={() => fits && onChoose(one)}
           >
             <Icon size={16} aria-hidden="true" />

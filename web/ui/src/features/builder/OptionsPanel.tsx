@@ -3,12 +3,12 @@ import type { ChartSpec, FilterSpec, NumberFormatSpec, ResultColumn } from '../.
 
 const FORMATS: Record<NonNullable<NumberFormatSpec['kind']>, string> = {
   Number: 'Number',
-  Percent: 'Percent (of 1)',
+  Percent: 'Percent (1 = 100%)',
   Duration: 'Duration',
-  Money: 'Money',
+  Money: 'Currency',
   Bytes: 'Bytes',
   Date: 'Date',
-  Identifier: 'Id or year',
+  Identifier: 'ID or year',
 };
 const HAS_THRESHOLD = ['Bar', 'Histogram'];
 
@@ -19,7 +19,7 @@ interface OptionsPanelProps {
   onChange: (part: Partial<ChartSpec>) => void;
 }
 
-/** How the chart is written and what a click on it does. */
+/** Edits the subtitle, number format, threshold and cross-filter of a chart. */
 export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanelProps) {
   const format = chart.format ?? {};
   const currencies = useId();
@@ -32,9 +32,9 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
   const money = format.kind === 'Money';
   return (
     <fieldset>
-      <legend>Look</legend>
+      <legend>Appearance</legend>
       <label className="slot">
-        <span className="sm t2">Small print</span>
+        <span className="sm t2">Subtitle</span>
         <input
           className="field grow"
           value={chart.subtitle ?? ''}
@@ -43,13 +43,13 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
         />
       </label>
       <label className="slot">
-        <span className="sm t2">Written as</span>
+        <span className="sm t2">Format</span>
         <select
           className="field grow"
           value={format.kind ?? 'Number'}
           onChange={(event) => {
             const kind = event.target.value as NonNullable<NumberFormatSpec['kind']>;
-            // A unit is not a currency, nor a currency a unit.
+            // `unit` holds either a unit or a currency code, so reset it when switching between the two.
             setFormat(kind === 'Money' || money ? { kind, unit: '' } : { kind });
           }}
         >
@@ -73,7 +73,7 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
         </label>
         {money && <Currencies id={currencies} />}
         <label className="row sm t2">
-          Digits
+          Decimals
           <input
             className="field digits"
             type="number"
@@ -95,16 +95,16 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
           checked={format.compact ?? false}
           onChange={(event) => setFormat({ compact: event.target.checked })}
         />
-        Shorten: 2.54M for 2,540,000
+        Compact: 2.54M for 2,540,000
       </label>
       {HAS_THRESHOLD.includes(chart.type) && (
         <label className="slot">
-          <span className="sm t2">Mark from</span>
+          <span className="sm t2">Threshold</span>
           <input
             className="field grow"
             type="number"
             value={chart.threshold ?? ''}
-            placeholder="no limit"
+            placeholder="none"
             onChange={(event) => {
               const { value } = event.target;
               onChange({ threshold: value === '' ? undefined : Number(value) } as Partial<ChartSpec>);
@@ -114,7 +114,7 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
       )}
       {filters.length > 0 && chart.type !== 'BigNumber' && (
         <label className="slot">
-          <span className="sm t2">A click sets</span>
+          <span className="sm t2">Cross-filter</span>
           <select
             className="field grow"
             value={crossFilter ? `${crossFilter.filter}\n${crossFilter.field}` : ''}
@@ -125,13 +125,13 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
               } as Partial<ChartSpec>);
             }}
           >
-            <option value="">nothing</option>
+            <option value="">none</option>
             {filters.flatMap((filter) =>
               columns
                 .filter((column) => fitsFilter(filter, column) || isSet(crossFilter, filter, column))
                 .map((column) => (
                   <option key={`${filter.name} ${column.name}`} value={`${filter.name}\n${column.name}`}>
-                    {`${filter.title ?? filter.name} to its ${column.name}`}
+                    {`${filter.title ?? filter.name} by ${column.name}`}
                   </option>
                 )),
             )}
@@ -156,7 +156,7 @@ function Currencies({ id }: { id: string }) {
 const isSet = (cross: ChartSpec['crossFilter'], filter: FilterSpec, column: ResultColumn) =>
   cross?.filter === filter.name && cross.field === column.name;
 
-/** Whether a column is what the filter is about: the same name, or times for a range of days. */
+/** Whether a column can set a filter: it has a target's name, or is a date or timestamp for a date range. */
 function fitsFilter(filter: FilterSpec, column: ResultColumn): boolean {
   if (filter.type === 'DateRange') return /^(DATE|TIMESTAMP)/i.test(column.type);
   return filter.targets.some((target) => target.column.toLowerCase() === column.name.toLowerCase());

@@ -14,7 +14,7 @@ import type { Builder } from './useBuilder.ts';
 const Editor = lazy(() => import('../console/Editor.tsx').then((m) => ({ default: m.Editor })));
 const ROWS: ChartSpec = { name: 'rows', title: 'Rows', type: 'Table', limit: 200 };
 
-/** The chart as it is now, with its heading to write on. */
+/** The live preview of the chart, with an editable title. */
 export function Preview({ builder }: { builder: Builder }) {
   const { chart, change, rows } = builder;
   const busy = useAfter(rows.isFetching, QUIET_MILLIS);
@@ -23,7 +23,7 @@ export function Preview({ builder }: { builder: Builder }) {
       <div className="card-head">
         <input
           className="title-input grow"
-          aria-label="Title of the chart"
+          aria-label="Chart title"
           placeholder="Title"
           value={chart.title ?? ''}
           maxLength={200}
@@ -68,14 +68,14 @@ interface DetailsProps {
   catalog: Catalog | undefined;
 }
 
-/** The rows behind the chart, and the statement that gives them, which can be written by hand. */
+/** Shows the rows and the SQL of the chart. The user can switch to editing the SQL. */
 export function Details({ builder, catalog }: DetailsProps) {
   const [tab, setTab] = useState<Below>(builder.byHand ? 'sql' : 'rows');
   const { rows } = builder;
   return (
     <section className="card builder-details" aria-label="Rows and SQL">
       <Tabs
-        label="Behind the chart"
+        label="Chart data"
         panel="behind"
         selected={tab}
         onSelect={setTab}
@@ -102,7 +102,7 @@ function Statement({ builder, catalog }: DetailsProps) {
     return (
       <div className="statement scroll">
         <button type="button" className="btn small" onClick={() => builder.writeSql(sql)}>
-          Write it by hand
+          Edit SQL
         </button>
         <Sql text={sql} label="SQL of this chart" />
       </div>

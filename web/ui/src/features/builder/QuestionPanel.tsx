@@ -14,13 +14,13 @@ import {
 import { groupFor, type KnownField, numbersOf } from './start.ts';
 
 const WORDS: Record<Aggregate, string> = {
-  count: 'Number of rows',
-  distinct: 'Different values',
+  count: 'Row count',
+  distinct: 'Distinct count',
   sum: 'Sum',
   mean: 'Mean',
   median: 'Median',
-  min: 'Lowest',
-  max: 'Highest',
+  min: 'Minimum',
+  max: 'Maximum',
   p25: 'First quartile',
   p75: 'Third quartile',
   p90: 'P90',
@@ -40,7 +40,7 @@ interface QuestionPanelProps {
   onAsk: (question: Question) => void;
 }
 
-/** What is shown and by what, as choices of columns. */
+/** Edits the measures, groups, order and limit of a builder query. */
 export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
   const { groups, measures, order, limit } = question;
   const numbers = numbersOf(fields);
@@ -54,12 +54,12 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
   return (
     <>
       <fieldset>
-        <legend>Show</legend>
+        <legend>Measures</legend>
         {measures.map((measure, i) => (
           <div key={i} className="slot">
             <select
               className="field"
-              aria-label={`Figure ${i + 1}`}
+              aria-label={`Measure ${i + 1}`}
               value={measure.aggregate}
               onChange={(event) => {
                 const aggregate = event.target.value as Aggregate;
@@ -76,7 +76,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
             </select>
             {measure.aggregate !== 'count' && (
               <ColumnSelect
-                label={`Column of figure ${i + 1}`}
+                label={`Column of measure ${i + 1}`}
                 value={measure.column ?? ''}
                 fields={measure.aggregate === 'distinct' ? fields : numbers}
                 onChange={(column) =>
@@ -86,7 +86,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
             )}
             {measures.length > 1 && (
               <Remove
-                what={`figure ${i + 1}`}
+                what={`measure ${i + 1}`}
                 onClick={() => setMeasures(measures.filter((_, at) => at !== i))}
               />
             )}
@@ -94,7 +94,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
         ))}
         {measures.length < MEASURES_MAX && (
           <AddButton
-            what="figure"
+            what="measure"
             onClick={() =>
               setMeasures([
                 ...measures,
@@ -111,7 +111,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
         )}
       </fieldset>
       <fieldset>
-        <legend>By</legend>
+        <legend>Group by</legend>
         {groups.map((group, i) => (
           <div key={i} className="slot">
             <ColumnSelect
@@ -136,7 +136,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
             what="group"
             onClick={() => {
               const free = fields.filter((f) => !f.key && !groups.some((g) => g.column === f.name));
-              // Words make better groups than numbers do.
+              // Prefer a non-numeric column as the default group.
               const field = free.find((f) => typeKind(f.type) !== 'number') ?? free[0] ?? fields[0];
               if (field) setGroups([...groups, groupFor(field)]);
             }}
@@ -161,7 +161,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
             </select>
             <select
               className="field"
-              aria-label="How many"
+              aria-label="Row limit"
               value={limit ?? ''}
               onChange={(event) => onAsk({ ...question, limit: Number(event.target.value) || null })}
             >
@@ -227,7 +227,7 @@ interface FinenessProps {
   onChange: (group: Group) => void;
 }
 
-/** How fine the groups of a time or number are. */
+/** Selects the time grain of a temporal group, or the bin width of a numeric group. */
 function Fineness({ group, field, onChange }: FinenessProps) {
   const { column } = group;
   const kind = typeKind(field?.type ?? '');
@@ -235,7 +235,7 @@ function Fineness({ group, field, onChange }: FinenessProps) {
     return (
       <select
         className="field"
-        aria-label={`Times of ${column}`}
+        aria-label={`Time grain of ${column}`}
         value={group.grain ?? ''}
         onChange={(event) =>
           onChange({ column, ...(event.target.value && { grain: event.target.value as Grain }) })
@@ -246,7 +246,7 @@ function Fineness({ group, field, onChange }: FinenessProps) {
             {(CYCLES as readonly string[]).includes(grain) ? grain : `each ${grain}`}
           </option>
         ))}
-        <option value="">as it is</option>
+        <option value="">exact value</option>
       </select>
     );
   }
@@ -256,7 +256,7 @@ function Fineness({ group, field, onChange }: FinenessProps) {
   return (
     <select
       className="field"
-      aria-label={`Steps of ${column}`}
+      aria-label={`Bin width of ${column}`}
       value={group.step ?? ''}
       onChange={(event) =>
         onChange({ column, ...(event.target.value && { step: Number(event.target.value) }) })
@@ -265,7 +265,7 @@ function Fineness({ group, field, onChange }: FinenessProps) {
       <option value="">each value</option>
       {[base / 10, base / 5, base / 2, base, base * 2, base * 5, base * 10].map((step) => (
         <option key={step} value={step}>
-          steps of {Number(step.toPrecision(3))}
+          bins of {Number(step.toPrecision(3))}
         </option>
       ))}
     </select>

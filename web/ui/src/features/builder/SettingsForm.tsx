@@ -1,7 +1,7 @@
 import type { DashboardSpec } from '../../api/types.ts';
 
 const REFRESHES: [number, string][] = [
-  [0, 'when asked'],
+  [0, 'off'],
   [10, 'every 10 seconds'],
   [60, 'every minute'],
   [300, 'every 5 minutes'],
@@ -13,14 +13,14 @@ interface SettingsFormProps {
   onChange: (spec: DashboardSpec) => void;
 }
 
-/** What a dashboard is for, where it is listed, and how often it asks again. */
+/** Edits the description, folder and auto-refresh interval of a dashboard. */
 export function SettingsForm({ spec, onChange }: SettingsFormProps) {
   const seconds = spec.refresh?.everySeconds ?? 0;
   const known = REFRESHES.some(([each]) => each === seconds);
   return (
     <div className="save-form">
       <label>
-        <span className="sm t2">What it is for, as Markdown</span>
+        <span className="sm t2">Description (Markdown)</span>
         <textarea
           className="field tall"
           rows={4}
@@ -30,7 +30,7 @@ export function SettingsForm({ spec, onChange }: SettingsFormProps) {
         />
       </label>
       <label>
-        <span className="sm t2">Folder, nested by /</span>
+        <span className="sm t2">Folder (use / to nest)</span>
         <input
           className="field"
           maxLength={200}
@@ -39,7 +39,7 @@ export function SettingsForm({ spec, onChange }: SettingsFormProps) {
         />
       </label>
       <label>
-        <span className="sm t2">Reads its tables again</span>
+        <span className="sm t2">Auto-refresh</span>
         <select
           className="field"
           value={seconds}

@@ -10,7 +10,7 @@ interface TabsEditorProps {
   onChange: (spec: DashboardSpec) => void;
 }
 
-/** Adds a tab. The first one that is added takes what is there. */
+/** Adds a tab. If the dashboard has no tabs yet, its charts first go on an Overview tab. */
 export function AddTab({ spec, onSelect, onChange }: Omit<TabsEditorProps, 'selected'>) {
   const tabs = spec.tabs ?? [];
   const add = () => {
@@ -28,14 +28,14 @@ export function AddTab({ spec, onSelect, onChange }: Omit<TabsEditorProps, 'sele
   );
 }
 
-/** The tabs of a dashboard: choose one, name it, take it away. */
+/** Selects, renames and removes the tabs of a dashboard. */
 export function TabsEditor({ spec, selected, onSelect, onChange }: TabsEditorProps) {
   const tabs = spec.tabs ?? [];
   if (tabs.length === 0) return null;
   const rename = (title: string) =>
     onChange({ ...spec, tabs: tabs.map((tab) => (tab.name === selected ? { ...tab, title } : tab)) });
   const remove = () => {
-    // The charts go with their tab; undo brings both back.
+    // Removing a tab also removes its charts; undo restores both.
     const rest = chartsOn(spec, selected).reduce((s, chart) => removeChart(s, chart.name), spec);
     const left = tabs.filter((tab) => tab.name !== selected);
     const charts = rest.charts.map(({ tab, ...chart }) =>
@@ -45,14 +45,14 @@ export function TabsEditor({ spec, selected, onSelect, onChange }: TabsEditorPro
   };
   return (
     <div className="tab-editor">
-      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a frame. */}
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border. */}
       <div className="tabs" role="group" aria-label="Tabs">
         {tabs.map((tab) =>
           tab.name === selected ? (
             <span key={tab.name} className="row">
               <input
                 className="title-input"
-                aria-label="Title of this tab"
+                aria-label="Tab title"
                 aria-current="page"
                 value={tab.title ?? tab.name}
                 maxLength={200}

@@ -8,7 +8,7 @@ interface TextEditorProps {
   onCancel: () => void;
 }
 
-/** Markdown with what becomes of it beside. */
+/** Edits the Markdown of a text card, with a live preview. */
 export function TextEditor({ text: initial, onDone, onCancel }: TextEditorProps) {
   const [text, setText] = useState(initial);
   return (
@@ -19,8 +19,8 @@ export function TextEditor({ text: initial, onDone, onCancel }: TextEditorProps)
       <div className="text-editor">
         <textarea
           className="field"
-          aria-label="Text, as Markdown"
-          placeholder={'# Heading\nSome words, **bold** or a [link](https://example.com)'}
+          aria-label="Markdown text"
+          placeholder={'# Heading\nPlain text, **bold** or a [link](https://example.com)'}
           maxLength={10_000}
           value={text}
           onChange={(event) => setText(event.target.value)}

@@ -10,26 +10,26 @@ import { YamlDialog } from './YamlDialog.tsx';
 import type { Resource } from './yaml.ts';
 import './editor.css';
 
-/** A dashboard or notebook, as far as its versions are concerned. */
+/** The versioned resource (a dashboard or notebook) and the operations on its history. */
 interface VersionsDialogProps<R extends Resource> {
   kind: 'dashboard' | 'notebook';
   slug: string;
   title: string;
-  /** As it is now. */
+  /** The current version number. */
   version: number;
   list: () => Promise<SavedVersion[]>;
   load: (version: number) => Promise<R>;
-  /** What is different now, a line for each part. */
+  /** Describes the changes from `old` to the current version, one per line. */
   changesSince: (old: R) => string[];
-  /** Makes it what it was; null where it may only be read. */
+  /** Saves `old` as the new current version; null if the resource is read-only. */
   restore: ((old: R) => Promise<unknown>) | null;
   onClose: () => void;
 }
 
-/** Every version that was saved: what has changed since, its YAML, and a way back. */
+/** Lists the saved versions of a resource. Shows the changes and YAML of each, and can restore it. */
 export function VersionsDialog<R extends Resource>(props: VersionsDialogProps<R>) {
   const { kind, slug, title, version, list, load, onClose } = props;
-  /** Null: as it is now. */
+  /** The selected version; null for the current version. */
   const [chosen, setChosen] = useState<number | null>(null);
   const versions = useQuery({
     queryKey: [kind, 'versions', slug, version],
@@ -62,7 +62,7 @@ export function VersionsDialog<R extends Resource>(props: VersionsDialogProps<R>
           ))}
         </ol>
         <div className="version-detail">
-          {chosen === null && <p className="t2">This is the {kind} as it is now. Choose another version.</p>}
+          {chosen === null && <p className="t2">This is the current {kind}. Select a version to compare.</p>}
           {one.error && <ErrorNote error={one.error} />}
           {chosen !== null && one.isPending && <Loading />}
           {one.data && chosen !== null && <Old {...props} chosen={chosen} old={one.data} />}
@@ -90,7 +90,7 @@ function VersionButton({ saved, now, pressed, onClick }: VersionButtonProps) {
       <span title={dateTime(saved.savedEpochMillis)}>{ago(saved.savedEpochMillis)}</span>
       <span className="t2">
         {saved.savedBy}
-        {now && ' · now'}
+        {now && ' · current'}
       </span>
     </button>
   );
@@ -103,12 +103,12 @@ function Old<R extends Resource>({ chosen, old, changesSince, restore, onClose }
   const restoring = useMutation({ mutationFn: async () => restore?.(old), onSuccess: onClose });
   return (
     <>
-      <p>Since version {chosen}:</p>
+      <p>Changes since version {chosen}:</p>
       <Changes lines={changesSince(old)} />
       {restoring.error && <ErrorNote error={restoring.error} />}
       <div className="row">
         <button type="button" className="btn" onClick={() => setYaml(true)}>
-          Its YAML
+          View YAML
         </button>
         {restore && (
           <button

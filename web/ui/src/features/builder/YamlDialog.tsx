@@ -9,22 +9,22 @@ import { fromYaml, type Resource, toYaml } from './yaml.ts';
 
 interface YamlDialogProps<R extends Resource> {
   resource: R;
-  /** What changing it needs; absent where it is only read. */
+  /** Callbacks for editing; undefined for a read-only view. */
   edit?: {
-    /** Fails for what the server would refuse. */
+    /** Validates the resource on the server, and rejects if it is invalid. */
     check: (resource: R) => Promise<unknown>;
     take: (resource: R) => void;
   };
   onClose: () => void;
 }
 
-/** The same dashboard or notebook as text: read, copy, download, and change it where that is allowed. */
+/** Shows a dashboard or notebook as YAML, to copy, download or edit. */
 export function YamlDialog<R extends Resource>({ resource, edit, onClose }: YamlDialogProps<R>) {
   const [text, setText] = useState(() => toYaml(resource));
   const take = useMutation({
     mutationFn: async () => {
       const next = fromYaml<R>(text, resource.kind);
-      // The name in the text may be another one: what is checked is what will be stored here.
+      // Validate under the original metadata: a name edited in the YAML is ignored on save.
       await edit?.check({ ...next, metadata: resource.metadata });
       return next;
     },
@@ -65,7 +65,7 @@ export function YamlDialog<R extends Resource>({ resource, edit, onClose }: Yaml
             disabled={take.isPending}
             onClick={() => take.mutate()}
           >
-            Take this text
+            Apply
           </button>
         )}
       </div>

@@ -30,7 +30,7 @@ const question: Question = {
 };
 
 describe('questions', () => {
-  it('should be written as plain SQL', () => {
+  it('should be generated as plain SQL', () => {
     expect(sqlOf({ ...question, order: 'largest', limit: 20 })).toBe(`SELECT
   date_trunc('month', date) AS month,
   "Full name",
@@ -58,7 +58,7 @@ LIMIT 20`);
     expect(questionOf(sqlOf(one))).toEqual(one.groups.length === 0 ? { ...one, order: 'groups' } : one);
   });
 
-  it('should not be found in other SQL', () => {
+  it('should not be parsed from custom SQL', () => {
     for (const sql of [
       'SELECT 1',
       'SELECT\n  origin\nFROM flights\nWHERE delay > 5',
@@ -68,7 +68,7 @@ LIMIT 20`);
       expect(questionOf(sql)).toBeNull();
   });
 
-  it('should call each column once', () => {
+  it('should give each column a unique name', () => {
     const twice = { ...question, groups: [{ column: 'month' }, { column: 'date', grain: 'month' as const }] };
     expect(columnNames(twice).slice(0, 2)).toEqual(['month', 'month_2']);
     expect(titleOf(question)).toBe('Flights, p90 of delay by month and Full name');
@@ -87,7 +87,7 @@ describe('the kind of a chart', () => {
     expect(firstQuestion('flights', fields).groups).toEqual([{ column: 'date', grain: 'week' }]);
   });
 
-  it('should put times along the axis, whatever was chosen first', () => {
+  it('should put time on the x axis, regardless of the group order', () => {
     const columns = [
       { name: 'who', type: 'VARCHAR', nullable: true },
       { name: 'day', type: 'DATE', nullable: true },
@@ -110,7 +110,7 @@ const chart = (name: string, more: Partial<ChartSpec> = {}): ChartSpec => ({
 const spec: DashboardSpec = { title: 'T', warehouseRef: { name: 'local' }, charts: [] };
 
 describe('a draft', () => {
-  it('should place new charts beside one another, then below', () => {
+  it('should place new charts side by side, then below', () => {
     const three = ['A', 'A', 'Bé c!'].reduce((s, title) => addChart(s, chart('x', { title }), ''), spec);
     expect(three.layout?.map((i) => [i.chart, i.x, i.y])).toEqual([
       ['a', 0, 0],
@@ -119,14 +119,14 @@ describe('a draft', () => {
     ]);
   });
 
-  it('should make names that resources may have', () => {
+  it('should derive valid resource names', () => {
     expect(nameFrom('2024: Ça va?', 'chart')).toBe('ca-va');
     expect(nameFrom('数', 'chart')).toBe('chart');
     expect(nameFrom('x'.repeat(100), 'chart')).toHaveLength(63);
     expect(freeName('x'.repeat(63), ['x'.repeat(63)])).toHaveLength(61);
   });
 
-  it('should move a chart to another tab, and forget a filter everywhere', () => {
+  it('should move a chart to another tab, and remove all references to a filter', () => {
     const tabs = [{ name: 'one' }, { name: 'two' }];
     const start = addChart({ ...spec, tabs }, chart('x', { title: 'A' }), 'one');
     expect(moveToTab(start, 'a', 'two').charts[0]?.tab).toBe('two');
@@ -143,7 +143,7 @@ describe('a draft', () => {
     ]);
   });
 
-  it('should say what two versions do differently', () => {
+  it('should describe the differences between two versions', () => {
     const now = { ...spec, title: 'U', charts: [chart('a', { title: 'A' })] };
     expect(changesBetween(spec, now)).toEqual(['The title is “U”', 'Chart “A” is new']);
     expect(changesBetween(now, { ...now, charts: [chart('a', { title: 'A', sql: 'SELECT 2' })] })).toEqual([
@@ -151,7 +151,7 @@ describe('a draft', () => {
     ]);
   });
 
-  it('should come back from its YAML', () => {
+  it('should round-trip through YAML', () => {
     const full = resourceOf('ops~t', {
       ...spec,
       charts: [
@@ -184,7 +184,7 @@ describe('arrow keys', () => {
       ?.sort((a, b) => a.chart.localeCompare(b.chart))
       .map((i) => [i.x, i.y, i.w, i.h]);
 
-  it('should move a chart past the next one, and to the sides', () => {
+  it('should move a chart past its neighbor, and sideways', () => {
     expect(places('ArrowDown')).toEqual([
       [0, 5, 6, 10],
       [0, 0, 6, 5],
@@ -193,7 +193,7 @@ describe('arrow keys', () => {
     expect(places('x')).toBeUndefined();
   });
 
-  it('should change places with the chart beside', () => {
+  it('should swap a chart with the adjacent one', () => {
     const row = [
       { chart: 'a', x: 0, y: 0, w: 4, h: 10 },
       { chart: 'b', x: 4, y: 0, w: 8, h: 10 },

@@ -3,7 +3,7 @@ import { chartsOn, layoutOn } from '../dashboards/layout.ts';
 
 const NAME_MAX = 63;
 
-/** A name as resources have them, from what a person writes: `Late by hour` is `late-by-hour`. */
+/** Derives a resource name from a title: `Late by hour` becomes `late-by-hour`. */
 export function nameFrom(title: string, fallback: string): string {
   const plain = title.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   const name = plain
@@ -14,7 +14,7 @@ export function nameFrom(title: string, fallback: string): string {
   return name || fallback;
 }
 
-/** `name`, or with the first number behind it that nothing has. */
+/** Returns `name`, with the lowest free numeric suffix if it is taken. */
 export function freeName(name: string, taken: string[]): string {
   if (!taken.includes(name)) return name;
   let i = 2;
@@ -22,21 +22,21 @@ export function freeName(name: string, taken: string[]): string {
   return `${name.slice(0, NAME_MAX - 4)}-${i}`;
 }
 
-/** With other places for the charts of one tab; those of others stay. */
+/** Replaces the layout of one tab and leaves the other tabs unchanged. */
 export function withLayout(spec: DashboardSpec, tab: string, items: LayoutItem[]): DashboardSpec {
   const here = new Set(chartsOn(spec, tab).map((chart) => chart.name));
   const rest = (spec.layout ?? []).filter((item) => !here.has(item.chart));
   return { ...spec, layout: [...rest, ...items] };
 }
 
-/** The size that a new chart has. */
+/** Returns the default grid size of a new chart. */
 export const sizeOf = ({ type }: ChartSpec) =>
   type === 'BigNumber' ? { w: 3, h: 5 } : type === 'Text' ? { w: 12, h: 6 } : { w: 6, h: 17 };
 
 const overlaps = (a: LayoutItem, b: LayoutItem) =>
   a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 
-/** The first free place beside the last row of charts, or below everything. */
+/** Returns the first free position in the last row of charts, or else a position below all charts. */
 function placeFor(items: LayoutItem[], chart: ChartSpec): LayoutItem {
   const size = sizeOf(chart);
   const bottom = Math.max(0, ...items.map((item) => item.y + item.h));
@@ -48,7 +48,7 @@ function placeFor(items: LayoutItem[], chart: ChartSpec): LayoutItem {
   return { chart: chart.name, x: 0, y: bottom, ...size };
 }
 
-/** With one more chart on a tab; its name is made free. */
+/** Adds a chart to a tab under a unique name. */
 export function addChart(spec: DashboardSpec, given: ChartSpec, tab: string): DashboardSpec {
   const name = freeName(
     nameFrom(given.title ?? '', given.type === 'Text' ? 'text' : 'chart'),
@@ -60,7 +60,7 @@ export function addChart(spec: DashboardSpec, given: ChartSpec, tab: string): Da
   return withLayout(next, tab, [...items, placeFor(items, chart)]);
 }
 
-/** With a chart on another tab, where it finds a new place. */
+/** Moves a chart to a free position on another tab. */
 export function moveToTab(spec: DashboardSpec, name: string, tab: string): DashboardSpec {
   const chart = spec.charts.find((one) => one.name === name);
   if (!chart) return spec;
@@ -83,13 +83,13 @@ export function removeChart(spec: DashboardSpec, name: string): DashboardSpec {
   });
 }
 
-/** Without the shared queries that no chart uses any more. */
+/** Removes the shared queries that no chart references. */
 export const dropUnused = (spec: DashboardSpec): DashboardSpec => ({
   ...spec,
   queries: (spec.queries ?? []).filter((query) => spec.charts.some((chart) => chart.query === query.name)),
 });
 
-/** Without a filter, and without what charts say of it. */
+/** Removes a filter and the charts' references to it. */
 export function removeFilter(spec: DashboardSpec, name: string): DashboardSpec {
   const charts = spec.charts.map(({ crossFilter, ignoreFilters, ...chart }) => ({
     ...chart,
@@ -99,11 +99,11 @@ export function removeFilter(spec: DashboardSpec, name: string): DashboardSpec {
   return { ...spec, charts, filters: (spec.filters ?? []).filter((filter) => filter.name !== name) };
 }
 
-/** The statement that gives a chart its rows. */
+/** Returns the SQL of a chart, either inline or from its shared query. */
 export const sqlOfChart = (spec: DashboardSpec, chart: ChartSpec) =>
   chart.sql ?? spec.queries?.find((query) => query.name === chart.query)?.sql ?? '';
 
-/** Whether two values say the same, whatever the order of their fields. */
+/** Compares two JSON values, ignoring key order. */
 export function isSame(a: unknown, b: unknown): boolean {
   const ordered = (_: string, value: unknown) =>
     value !== null && typeof value === 'object' && !Array.isArray(value)
@@ -112,7 +112,7 @@ export function isSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a, ordered) === JSON.stringify(b, ordered);
 }
 
-/** Without what is empty or as it is anyway, so that the YAML says only what was meant. */
+/** Removes empty and false properties, so that the YAML contains only explicit settings. */
 function lean<T extends object>(value: T): T {
   const kept = Object.entries(value).filter(
     ([, v]) =>
@@ -126,13 +126,13 @@ function lean<T extends object>(value: T): T {
   return Object.fromEntries(kept) as T;
 }
 
-/** What a resource says of itself, from its name in paths. */
+/** Builds resource metadata from a slug (`name` or `namespace~name`). */
 export function metadataOf(slug: string, labels?: Record<string, string>): Dashboard['metadata'] {
   const [namespace, name] = slug.includes('~') ? slug.split('~') : ['default', slug];
   return { name: name ?? slug, namespace: namespace ?? 'default', ...(labels && { labels }) };
 }
 
-/** The resource that is stored for a dashboard. */
+/** Wraps a spec in a Dashboard resource, preserving the labels of `old`. */
 export function resourceOf(slug: string, spec: DashboardSpec, old?: Dashboard): Dashboard {
   return {
     apiVersion: 'weir.dev/v1alpha1',
@@ -153,19 +153,19 @@ interface Titled {
   title?: string | null;
 }
 
-/** Which parts are new, changed or gone, one line each. */
+/** Describes the added, changed and removed items, one per line. */
 export function changesOf<T extends Titled>(what: string, before: T[], after: T[]): string[] {
   const named = (item: Titled) => `${what} “${item.title || item.name}”`;
   const there = after.flatMap((item) => {
     const other = before.find(({ name }) => name === item.name);
-    if (!other) return [`${named(item)} is new`];
+    if (!other) return [`${named(item)} was added`];
     return isSame(other, item) ? [] : [`${named(item)} was changed`];
   });
   const gone = before.filter(({ name }) => !after.some((item) => item.name === name));
   return [...there, ...gone.map((item) => `${named(item)} was removed`)];
 }
 
-/** What two versions do differently, one line each, for people who have to choose. */
+/** Describes the differences between two versions of a dashboard, one per line. */
 export function changesBetween(old: DashboardSpec, now: DashboardSpec): string[] {
   const rows = (spec: DashboardSpec) =>
     spec.charts.map((chart) => ({ ...chart, rows: sqlOfChart(spec, chart) }));
@@ -178,10 +178,10 @@ export function changesBetween(old: DashboardSpec, now: DashboardSpec): string[]
     ...other
   }: DashboardSpec) => JSON.stringify(other);
   return [
-    ...(old.title === now.title ? [] : [`The title is “${now.title}”`]),
+    ...(old.title === now.title ? [] : [`The title was changed to “${now.title}”`]),
     ...changesOf('Chart', rows(old), rows(now)),
     ...changesOf('Filter', old.filters ?? [], now.filters ?? []),
     ...changesOf('Tab', old.tabs ?? [], now.tabs ?? []),
-    ...(rest(old) === rest(now) ? [] : ['Places or settings were changed']),
+    ...(rest(old) === rest(now) ? [] : ['The layout or settings were changed']),
   ];
 }

@@ -2,16 +2,16 @@ import type { ChartSpec, ChartType, Encoding, ResultColumn } from '../../api/typ
 import { typeKind } from '../../ui/format.ts';
 import type { Aggregate } from './question.ts';
 
-/** The columns of a result by what they can be in a chart. */
+/** The columns of a result, classified by their role in a chart. */
 export interface Shape {
-  /** What splits: texts, times, truth values, and numbers that were grouped by. */
+  /** Dimensions: strings, timestamps, booleans, and numbers that the query groups by. */
   groups: ResultColumn[];
   numbers: ResultColumn[];
   /** The user chose each number as a measure, so a chart reports those that it does not show. */
   measured?: boolean;
 }
 
-/** `grouped`: names that are known to be groups; otherwise all that are no numbers. */
+/** Classifies columns. `grouped` names the dimensions; by default, all non-numeric columns are dimensions. */
 export function shapeOf(columns: ResultColumn[], grouped?: string[]): Shape {
   const isGroup = (c: ResultColumn) => (grouped ? grouped.includes(c.name) : typeKind(c.type) !== 'number');
   return {
@@ -25,20 +25,20 @@ const isTime = (column: ResultColumn | undefined) => typeKind(column?.type ?? ''
 const isNumber = (column: ResultColumn | undefined) => typeKind(column?.type ?? '') === 'number';
 const isText = (column: ResultColumn | undefined) => typeKind(column?.type ?? '') === 'text';
 
-/** What is drawn and how: the part of a chart that follows from its kind. */
+/** The chart properties that are determined by the chart kind. */
 export type Look = Pick<ChartSpec, 'type' | 'encoding' | 'horizontal' | 'stacked'>;
 
-/** A way to draw, as the builder offers it. */
+/** An entry in the builder's chart type picker. */
 export interface Kind {
   name: string;
   type: ChartType;
-  /** Sets this one apart from others of the same type. */
+  /** Distinguishes kinds that share a chart type. */
   is?: Pick<ChartSpec, 'horizontal' | 'stacked'>;
-  /** What the result has to have, in words for those whose result has not. */
+  /** The required columns, as shown to the user when the kind is unavailable. */
   needs: string;
   fits: (shape: Shape) => boolean;
   encode: (shape: Shape) => Encoding;
-  /** The figures of one column that it needs, when a question can ask for them. */
+  /** The aggregates of one column that this kind requires; added to a builder query automatically. */
   measures?: Aggregate[];
 }
 
@@ -47,7 +47,7 @@ const BOX: Aggregate[] = ['min', 'p25', 'median', 'p75', 'max'];
 const named = (column: ResultColumn | undefined) => column?.name ?? '';
 const names = (columns: ResultColumn[]) => columns.map(named);
 
-/** Along x, up y, and split by a second group when there is one. */
+/** Encodes the first group as x, the numbers as y, and an optional second group as the series. */
 const xy = ({ groups, numbers }: Shape): Encoding => {
   const [x, series] = groups;
   return series
@@ -60,7 +60,7 @@ const grid = ({ groups: [x, y], numbers: [value] }: Shape): Encoding => ({
   value: named(value),
 });
 
-/** Names with a size each, in groups when there is a second one. */
+/** Encodes categories sized by a number, with an optional second group as the series. */
 const sized = ({ groups: [x, series], numbers: [value] }: Shape): Encoding => ({
   x: named(x),
   value: named(value),
@@ -73,10 +73,10 @@ const LATITUDE = /^(.*_)?lat(itude)?$/i;
 const LONGITUDE = /^(.*_)?(lon|lng|long|longitude)$/i;
 const COUNTRY = /^(.*_)?(country|nation)(_(code|name|iso\d?))?$/i;
 
-/** Whether a column tells where something is, by its name. */
+/** Whether a column name denotes a latitude or longitude. */
 export const isCoordinate = (name: string) => LATITUDE.test(name) || LONGITUDE.test(name);
 
-/** The columns that tell where something is, and the others. */
+/** Separates the coordinate columns from the rest; null unless both coordinates are present. */
 function placed({ groups, numbers }: Shape) {
   const all = [...groups, ...numbers].filter(isNumber);
   const lat = all.find((column) => LATITUDE.test(column.name));
@@ -85,7 +85,7 @@ function placed({ groups, numbers }: Shape) {
   return lat && lon ? { lat, lon, groups: rest(groups), numbers: rest(numbers) } : null;
 }
 
-/** Points at their places, as large as the first number, called by the first text. */
+/** Encodes map points, sized by the first number and labeled by the first group. */
 function points(shape: Shape): Encoding {
   const at = placed(shape);
   if (!at) return {};
@@ -128,9 +128,9 @@ export const KINDS: Kind[] = [
     fits: oneGroup,
     encode: xy,
   },
-  { name: 'Bars', type: 'Bar', needs: one, fits: oneGroup, encode: xy },
+  { name: 'Bar', type: 'Bar', needs: one, fits: oneGroup, encode: xy },
   {
-    name: 'Stacked',
+    name: 'Stacked bar',
     type: 'Bar',
     is: { stacked: true },
     needs: 'two groups, or one group and two numbers',
@@ -149,7 +149,7 @@ export const KINDS: Kind[] = [
   {
     name: 'Histogram',
     type: 'Histogram',
-    needs: 'a number as the group, and how often it occurs',
+    needs: 'a numeric group and a count',
     fits: ({ groups, numbers }) => isNumber(groups[0]) && numbers.length > 0,
     encode: ({ groups, numbers }) => ({ x: named(groups[0]), y: [named(numbers[0])] }),
   },
@@ -167,9 +167,9 @@ export const KINDS: Kind[] = [
     }),
   },
   {
-    name: 'Boxes',
+    name: 'Box plot',
     type: 'BoxPlot',
-    needs: 'one group and a column of numbers',
+    needs: 'one group and a numeric column',
     fits: ({ groups, numbers }) => groups.length > 0 && numbers.length === BOX.length,
     encode: ({ groups, numbers }) => ({ x: named(groups[0]), y: names(numbers) }),
     measures: BOX,
@@ -177,17 +177,17 @@ export const KINDS: Kind[] = [
   {
     name: 'Calendar',
     type: 'Calendar',
-    needs: 'days and a number',
+    needs: 'a date and a number',
     fits: (shape) => oneGroup(shape) && shape.groups.some(isTime),
     encode: ({ groups, numbers }) => ({ x: named(groups.find(isTime)), value: named(numbers[0]) }),
   },
   { name: 'Funnel', type: 'Funnel', needs: one, fits: oneGroup, encode: slices },
   { name: 'Treemap', type: 'Treemap', needs: one, fits: oneGroup, encode: sized },
-  { name: 'Streams', type: 'Sankey', needs: 'two groups and a number', fits: twoGroups, encode: grid },
+  { name: 'Sankey', type: 'Sankey', needs: 'two groups and a number', fits: twoGroups, encode: grid },
   {
-    name: 'Countries',
+    name: 'Region map',
     type: 'RegionMap',
-    needs: 'names or codes of countries, and a number',
+    needs: 'country names or codes, and a number',
     fits: ({ groups, numbers }) => groups.some(isText) && numbers.length > 0,
     encode: ({ groups, numbers }) => ({
       x: named(groups.find((column) => COUNTRY.test(column.name)) ?? groups.find(isText)),
@@ -195,9 +195,9 @@ export const KINDS: Kind[] = [
     }),
   },
   {
-    name: 'Points',
+    name: 'Point map',
     type: 'PointMap',
-    needs: 'columns called latitude and longitude',
+    needs: 'columns named latitude and longitude',
     fits: (shape) => placed(shape) !== null,
     encode: points,
   },
@@ -211,7 +211,7 @@ export const KINDS: Kind[] = [
   { name: 'Table', type: 'Table', needs: 'a column', fits: () => true, encode: () => ({}) },
 ];
 
-/** The kind that a chart is of now. */
+/** Returns the kind that matches the properties of a chart. */
 export const kindOf = (look: Look): Kind | undefined =>
   KINDS.find(
     (kind) =>
@@ -221,13 +221,13 @@ export const kindOf = (look: Look): Kind | undefined =>
         (kind.type === 'Bar' && !look.horizontal ? (look.stacked ?? false) : false),
   );
 
-/** The kind that suits a result best. */
+/** Returns the kind that best suits a result. */
 export function suggest(shape: Shape, cycles = false): Kind {
   const { groups, numbers } = shape;
   const find = (name: string) => KINDS.find((kind) => kind.name === name) as Kind;
-  if (placed(shape)) return find('Points');
+  if (placed(shape)) return find('Point map');
   if (numbers.length === 0) return find('Table');
-  if (groups.length === 1 && COUNTRY.test(named(groups[0])) && isText(groups[0])) return find('Countries');
+  if (groups.length === 1 && COUNTRY.test(named(groups[0])) && isText(groups[0])) return find('Region map');
   if (groups.length === 0) return find(numbers.length === 1 ? 'Number' : 'Scatter');
   if (groups.length > 2) return find('Table');
   if (groups.length === 2 && (cycles || !groups.some(isTime))) return find('Heat map');
@@ -236,7 +236,7 @@ export function suggest(shape: Shape, cycles = false): Kind {
   return find('Ranking');
 }
 
-/** As the resource allows. */
+/** The most `encoding.values` that the Dashboard resource accepts. */
 const VALUES_MAX = 20;
 
 /** The names of the columns that an encoding does not use. */
@@ -245,10 +245,10 @@ export function unencoded(columns: ResultColumn[], encoding: Encoding): string[]
   return names(columns).filter((name) => !used.includes(name));
 }
 
-/** A chart's look as `kind` draws the result. A line over time that adds up to a whole is an area, and so on. */
+/** Returns the chart properties that render a result as `kind`. */
 export function lookOf(kind: Kind, shape: Shape): Look {
   const groups = [...shape.groups];
-  // Times run along x, whatever was chosen first.
+  // A time column goes on the x axis, even if it is the second group.
   if (!isTime(groups[0]) && groups.length === 2 && isTime(groups[1])) groups.reverse();
   const encoding = kind.encode({ ...shape, groups });
   const values = kind.type === 'Table' ? [] : unencoded(shape.numbers, encoding).slice(0, VALUES_MAX);

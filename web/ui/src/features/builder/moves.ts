@@ -6,7 +6,7 @@ import { isSame, withLayout } from './draft.ts';
 export const COLUMNS = 12;
 const H_MIN = 3;
 const W_MIN = 2;
-/** Rows that one key press makes a chart higher or lower. */
+/** Grid rows that one key press adds to or removes from a chart's height. */
 const H_STEP = 2;
 
 export const toGrid = (items: LayoutItem[]): Layout =>
@@ -26,7 +26,7 @@ export function compacted(spec: DashboardSpec): DashboardSpec {
 
 const beside = (a: LayoutItem, b: LayoutItem) => a.x < b.x + b.w && b.x < a.x + a.w;
 
-/** Where a step up or down leads: past the next chart that is in the way. */
+/** Returns the row that moves a chart up or down past its next neighbor. */
 function nextRow(items: LayoutItem[], item: LayoutItem, down: boolean): number {
   const others = items.filter((other) => other !== item && beside(item, other));
   if (down) {
@@ -37,7 +37,7 @@ function nextRow(items: LayoutItem[], item: LayoutItem, down: boolean): number {
   return above ? above.y : 0;
 }
 
-/** The layout with a chart and the one right beside it in each other's place; null when there is room to move. */
+/** Swaps a chart with its adjacent horizontal neighbor; null if there is no such neighbor. */
 function pastNeighbour(items: LayoutItem[], item: LayoutItem, across: number): LayoutItem[] | null {
   const other = items.find(
     (one) =>
@@ -54,7 +54,7 @@ function pastNeighbour(items: LayoutItem[], item: LayoutItem, across: number): L
   return fromGrid(verticalCompactor.compact(toGrid(next), COLUMNS));
 }
 
-/** The layout after an arrow key with Alt (move) or Shift and Alt (resize); null for other keys. */
+/** Returns the layout after Alt+arrow (move) or Shift+Alt+arrow (resize); null for other keys. */
 export function afterKey(
   items: LayoutItem[],
   chart: string,

@@ -1,17 +1,17 @@
 import { typeKind } from '../../ui/format.ts';
 import { quoted } from '../../ui/sql.ts';
 
-/** How times are put together: a period of the calendar, or what comes again each day, week or year. */
+/** Time grains are calendar periods; cycles repeat every day, week or year. */
 export const GRAINS = ['year', 'quarter', 'month', 'week', 'day', 'hour'] as const;
 export const CYCLES = ['hour of day', 'weekday', 'month of year'] as const;
 export type Grain = (typeof GRAINS)[number] | (typeof CYCLES)[number];
 
-/** A column whose values split the rows into groups. */
+/** A column to group by. */
 export interface Group {
   column: string;
-  /** For times. */
+  /** The time grain, for a date or timestamp column. */
   grain?: Grain;
-  /** Width of the steps that numbers are put into. */
+  /** The bin width, for a numeric column. */
   step?: number;
 }
 
@@ -29,25 +29,25 @@ export const AGGREGATES = [
 ] as const;
 export type Aggregate = (typeof AGGREGATES)[number];
 
-/** A figure for each group. Only a count of rows has no column. */
+/** An aggregate that is computed for each group. Only the row count has no column. */
 export interface Measure {
   aggregate: Aggregate;
   column?: string;
 }
 
-/** By the groups, the largest first figure first, or the last group (the newest) first. */
+/** Sort orders: by group, by the first measure descending, or by group descending. */
 const ORDERS = ['groups', 'largest', 'newest'] as const;
 export type Order = (typeof ORDERS)[number];
 
-/** What a chart asks of one table, by columns instead of SQL. */
+/** An aggregate query on one table, as the builder edits it without SQL. */
 export interface Question {
-  /** As SQL names it: `flights` or `sales.orders`. */
+  /** The table name in SQL syntax: `flights` or `sales.orders`. */
   table: string;
   groups: Group[];
   measures: Measure[];
   order: Order;
   limit: number | null;
-  /** Among several groups, the index of the one along the axis. It is ordered first, with all its rows. */
+  /** With several groups, the index of the group on the axis. Rows are sorted by this group first. */
   category?: number;
 }
 
@@ -83,7 +83,7 @@ function groupSql({ column, grain, step }: Group): string {
 
 const measureSql = ({ aggregate, column }: Measure) => FUNCTIONS[aggregate](quoted(column ?? ''));
 
-/** What the results call their columns: groups, then measures; each name once. */
+/** Returns the unique column names of the result: groups first, then measures. */
 export function columnNames({ groups, measures }: Question): string[] {
   const wanted = [
     ...groups.map(({ column, grain }) => grain?.replaceAll(' ', '_') ?? column),
@@ -106,7 +106,7 @@ const totalsJoin = (table: string, category: string, measure: string) =>
   `JOIN (SELECT ${category} AS ${CATEGORY}, ${measure} AS ${TOTAL} FROM ${table} GROUP BY 1)\n` +
   `  ON ${category} IS NOT DISTINCT FROM ${CATEGORY}`;
 
-/** The statement that answers the question. */
+/** Generates the SQL of a builder query. */
 export function sqlOf(question: Question): string {
   const { table, groups, measures, order, limit, category } = question;
   const names = columnNames(question);
@@ -162,8 +162,8 @@ function readMeasure(term: string): Measure | null {
 }
 
 /**
- * The question that a statement answers, when it is written exactly as `sqlOf` writes it; null for every other.
- * So a chart that was made from columns is changed by columns, and its YAML holds nothing but plain SQL.
+ * Parses SQL that `sqlOf` generated back into a builder query; returns null for any other SQL. This lets the
+ * builder reopen its charts although their YAML contains only plain SQL.
  */
 export function questionOf(sql: string): Question | null {
   const text = sql.trim();
@@ -197,10 +197,10 @@ export interface Field {
   type: string;
 }
 
-/** Steps that cut a range of numbers into about twenty. */
+/** The approximate number of bins for a numeric range. */
 const STEPS = 20;
 
-/** A group by a column, at first by what suits its type. */
+/** Returns a group for a column, with a default grain or bin width for its type. */
 export function groupBy(field: Field, range?: { min: number; max: number }): Group {
   const kind = typeKind(field.type);
   if (kind === 'time') return { column: field.name, grain: 'month' };
@@ -211,12 +211,12 @@ export function groupBy(field: Field, range?: { min: number; max: number }): Gro
   return { column: field.name, step: Number(step.toPrecision(1)) };
 }
 
-/** A measure in words, as a heading says it. */
+/** Describes a measure for use in a chart title. */
 export function measureWords({ aggregate, column }: Measure): string {
   const name = (column ?? '').replaceAll('_', ' ');
   const words: Record<Aggregate, string> = {
     count: 'Rows',
-    distinct: `Different ${name}`,
+    distinct: `Distinct ${name}`,
     sum: `Sum of ${name}`,
     mean: `Mean ${name}`,
     median: `Median ${name}`,
@@ -229,10 +229,10 @@ export function measureWords({ aggregate, column }: Measure): string {
   return words[aggregate];
 }
 
-/** A title for the chart that answers the question. */
+/** Generates a chart title for a builder query. */
 export function titleOf({ table, groups, measures }: Question): string {
   const counted = table.split('.').at(-1)?.replaceAll('"', '').replaceAll('_', ' ') ?? 'Rows';
-  // The five figures of a box are one subject.
+  // The five measures of a box plot are named by their common column.
   const [first] = measures;
   const one = first?.column && measures.length > 2 && measures.every((m) => m.column === first.column);
   const figures = one

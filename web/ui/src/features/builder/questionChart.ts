@@ -4,9 +4,9 @@ import { KINDS, type Kind, lookOf, type Shape, shapeOf, suggest, unencoded } fro
 import { CYCLES, columnNames, type Question, questionOf, sqlOf, titleOf } from './question.ts';
 import { columnsOf, type KnownField, LIMIT, numbersOf } from './start.ts';
 
-/** Rows of two groups that a treemap begins with. */
+/** The default row limit of a treemap with two groups. */
 const PAIRS = 100;
-/** A box has five figures; with another kind, the one in the middle stays. */
+/** A box plot has five measures. Switching to another kind retains only the median. */
 const BOX_FIGURES = 5;
 /** Types that render each row separately, whatever its groups. */
 const ROW_TYPES: ChartSpec['type'][] = ['Table', 'Scatter', 'PointMap'];
@@ -14,13 +14,13 @@ const ROW_TYPES: ChartSpec['type'][] = ['Table', 'Scatter', 'PointMap'];
 export const questionShape = (question: Question, fields: KnownField[]) =>
   shapeOf(columnsOf(question, fields), columnNames(question).slice(0, question.groups.length));
 
-/** The question of a chart, with the limit from its SQL or else its own; null for hand-written SQL. */
+/** Returns the builder query of a chart, with the SQL's limit or else the chart's; null for custom SQL. */
 export function chartQuestion(chart: ChartSpec): Question | null {
   const question = questionOf(chart.sql ?? '');
   return question && { ...question, limit: question.limit ?? chart.limit ?? null };
 }
 
-/** The groups that a kind has no place for. Each would put several rows on one mark. */
+/** Returns the groups that a kind cannot encode. Each would put several rows on one mark. */
 const surplusGroups = (kind: Kind, shape: Shape) =>
   ROW_TYPES.includes(kind.type) ? [] : unencoded(shape.groups, lookOf(kind, shape).encoding ?? {});
 
@@ -34,10 +34,8 @@ function kindFor(question: Question, shape: Shape, chosen: Kind | null): Kind {
 }
 
 /**
- * The chart that answers a question. Its kind is `chosen` if that suits the columns.
- *
- * The limit belongs to the chart, not to the SQL: the chart needs the remaining rows for shares, Other and
- * "first 10 of 29".
+ * Applies a builder query to a chart, rendered as `chosen` if that kind fits the columns. The limit belongs
+ * to the chart, not to the SQL: the chart needs the remaining rows for shares, Other and "first 10 of 29".
  */
 export function answered(
   chart: ChartSpec,
@@ -51,7 +49,7 @@ export function answered(
   const { category: _category, limit, ...plain } = question;
   const category = columnNames(question).indexOf(look.encoding?.x ?? '');
   const whole = question.groups.length > 1 && limitsCategories(look.type);
-  // A heading that somebody wrote stays.
+  // Preserve a title that the user wrote.
   const own = chart.title && !(before && chart.title === titleOf(before));
   const { query: _query, limit: _limit, ...rest } = chart;
   return {
@@ -63,11 +61,11 @@ export function answered(
   };
 }
 
-/** The column whose figures a kind of several figures is about; none when the question has no numbers. */
+/** Returns the column that a box plot summarizes; undefined if the table has no numeric column. */
 export const measured = (question: Question, fields: KnownField[]) =>
   question.measures.find((measure) => measure.column)?.column ?? numbersOf(fields)[0]?.name;
 
-/** Without the groups that a kind has no place for, so that the query aggregates over them. */
+/** Removes the groups that a kind cannot encode, so that the query aggregates over them. */
 function regrouped(kind: Kind, question: Question, fields: KnownField[]): Question {
   const surplus = surplusGroups(kind, questionShape(question, fields));
   const names = columnNames(question);
@@ -76,7 +74,7 @@ function regrouped(kind: Kind, question: Question, fields: KnownField[]): Questi
   return { ...question, groups: byDay ? groups.map(({ column }) => ({ column, grain: 'day' })) : groups };
 }
 
-/** What has to be asked for a kind to make sense: its groups, the order of the rows, and its figures. */
+/** Adapts the groups, order and measures of a builder query to a chart kind. */
 export function questionFor(kind: Kind, given: Question, fields: KnownField[]): Question {
   const column = kind.measures && measured(given, fields);
   const left =

@@ -7,12 +7,12 @@ import { tabOf } from '../dashboards/layout.ts';
 import { addChart, emptySpec, freeName, nameFrom, resourceOf } from './draft.ts';
 
 const TRIES_MAX = 20;
-/** What the laptop's Warehouse is called; a cluster's is read from a dashboard that is there. */
+/** The Warehouse name in standalone mode. In a cluster, the name is read from an existing dashboard. */
 const WAREHOUSE = 'local';
 
 const isTaken = (error: unknown) => error instanceof WeirError && error.code === 'COMMIT_CONFLICT';
 
-/** Stores something new under a name; one that is taken gets a number. */
+/** Creates a resource under `name`, with a numeric suffix if the name is taken. */
 export async function storeNew<T>(
   name: string,
   taken: string[],
@@ -24,14 +24,14 @@ export async function storeNew<T>(
     try {
       return await store(slug);
     } catch (error) {
-      // Somebody was quicker with that name.
+      // On a conflict, another user took the name first: try the next suffix.
       if (!isTaken(error) || i >= TRIES_MAX) throw error;
       tried.push(slug);
     }
   }
 }
 
-/** Stores a new dashboard under a name made of its title. */
+/** Creates a dashboard under a name derived from its title. */
 export async function saveNew(spec: DashboardSpec): Promise<DashboardAnswer> {
   const taken = (await listDashboards()).map((dashboard) => dashboard.slug);
   return storeNew(nameFrom(spec.title, 'dashboard'), taken, (slug) =>
@@ -39,7 +39,7 @@ export async function saveNew(spec: DashboardSpec): Promise<DashboardAnswer> {
   );
 }
 
-/** Makes every page show what was stored: charts are kept by name, and a name may have another statement now. */
+/** Updates the query cache after a save. Chart data is cached by chart name, and the SQL may have changed. */
 export function tellStored(client: QueryClient, answer: DashboardAnswer) {
   client.removeQueries({ queryKey: ['chart', answer.slug] });
   client.removeQueries({ queryKey: ['filter-options', answer.slug] });
@@ -48,13 +48,13 @@ export function tellStored(client: QueryClient, answer: DashboardAnswer) {
   void client.invalidateQueries({ queryKey: ['home'] });
 }
 
-/** The name of the warehouse that dashboards here are for. */
+/** Returns the name of the Warehouse for new dashboards. */
 export async function warehouseName(): Promise<string> {
   const [first] = await listDashboards();
   return first ? (await loadDashboard(first.slug)).resource.spec.warehouseRef.name : WAREHOUSE;
 }
 
-/** Puts a chart onto a dashboard that is there, or onto a new one with that title. */
+/** Returns a function that adds a chart to an existing dashboard, or to a new one with the given title. */
 export function useAddToDashboard() {
   const client = useQueryClient();
   return async (chart: ChartSpec, target: { slug: string } | { title: string }): Promise<string> => {
@@ -64,8 +64,8 @@ export function useAddToDashboard() {
       if (old.editable === false)
         throw new WeirError(403, {
           code: 'PERMISSION_DENIED',
-          message: 'This dashboard follows a file, Git or kubectl and is changed there.',
-          hint: 'Choose another one, or save a copy of it first.',
+          message: 'This dashboard is managed by a file, Git or kubectl and cannot be edited here.',
+          hint: 'Choose another dashboard, or save a copy of this one first.',
         });
       const { spec } = old.resource;
       const next = addChart(spec, chart, tabOf(spec, undefined));
@@ -81,7 +81,7 @@ export function useAddToDashboard() {
 
 export const useDashboards = () => useQuery({ queryKey: ['dashboards'], queryFn: listDashboards });
 
-/** Stores the dashboard of a file; without `over` only when its name is free. Answers its slug. */
+/** Imports a dashboard from YAML and returns its slug. Replaces an existing dashboard only if `overwrite`. */
 export async function storeFile(client: QueryClient, text: string, over: boolean): Promise<string> {
   const { fromYaml } = await import('./yaml.ts');
   const { metadata, spec } = fromYaml(text);

@@ -5,7 +5,7 @@ import { isCoordinate } from './kinds.ts';
 import { columnNames, type Field, type Grain, type Group, groupBy, type Question } from './question.ts';
 
 const DAY = 86_400_000;
-/** A chart over time has about a hundred points. */
+/** The default grain by time span in days, chosen to give a chart about a hundred points. */
 const GRAIN_BY_DAYS: [number, Grain][] = [
   [3, 'hour'],
   [120, 'day'],
@@ -13,14 +13,14 @@ const GRAIN_BY_DAYS: [number, Grain][] = [
   [4000, 'month'],
 ];
 
-/** A column of a table with what is known of its values. */
+/** A table column with its statistics. */
 export interface KnownField extends Field {
   key?: boolean;
   min?: string | null;
   max?: string | null;
 }
 
-/** A group by a column, as fine as its values allow. */
+/** Returns a group for a column, with a grain or bin width that suits its value range. */
 export function groupFor(field: KnownField): Group {
   const [min, max] = [field.min, field.max];
   if (isCoordinate(field.name)) return { column: field.name };
@@ -34,7 +34,7 @@ export function groupFor(field: KnownField): Group {
   return groupBy(field, min != null && max != null ? { min: Number(min), max: Number(max) } : undefined);
 }
 
-/** The first picture of a table: how many rows there are over time, or of each kind. */
+/** Returns the default query for a table: the row count over time, or else by category. */
 export function firstQuestion(table: string, fields: KnownField[]): Question {
   const free = fields.filter((field) => !field.key);
   const time = free.find((field) => typeKind(field.type) === 'time');
@@ -49,18 +49,18 @@ export function firstQuestion(table: string, fields: KnownField[]): Question {
   };
 }
 
-/** Columns of numbers, those that count or measure something before those that name it. */
+/** Returns the numeric columns, with keys and identifiers last. */
 export function numbersOf(fields: KnownField[]): KnownField[] {
   const numbers = fields.filter((field) => typeKind(field.type) === 'number');
   const names = (field: KnownField) => field.key || isIdentifier(field.name, field.type, []);
   return [...numbers.filter((field) => !names(field)), ...numbers.filter(names)];
 }
 
-/** Groups that a ranking begins with. */
+/** The default number of groups in a ranking. */
 export const LIMIT = 15;
 
 export interface TableChoice {
-  /** As SQL names it. */
+  /** The table name in SQL syntax. */
   table: string;
   namespace: string;
   name: string;
@@ -78,7 +78,7 @@ export const tablesOf = (catalog: Catalog | undefined): TableChoice[] =>
     })),
   );
 
-/** The columns of a table with the bounds of their values. */
+/** Returns the columns of a table with their value bounds. */
 export const fieldsOf = (info: TableInfo): KnownField[] => info.columns;
 
 function groupType({ grain, step }: Group, field: Field | undefined): string {
@@ -88,7 +88,7 @@ function groupType({ grain, step }: Group, field: Field | undefined): string {
   return grain ? 'TIMESTAMP' : (field?.type ?? 'VARCHAR');
 }
 
-/** What the rows of a question will look like, before it is asked. */
+/** Predicts the result columns of a builder query without running it. */
 export function columnsOf(question: Question, fields: Field[]): ResultColumn[] {
   const names = columnNames(question);
   const types = [
@@ -103,5 +103,5 @@ export function columnsOf(question: Question, fields: Field[]): ResultColumn[] {
   return names.map((name, i) => ({ name, type: types[i] ?? '', nullable: true }));
 }
 
-/** The first statement of somebody who prefers SQL. */
+/** Returns the initial text of a custom SQL query. */
 export const firstSql = (table: string) => `SELECT *\nFROM ${table || quoted('table')}\nLIMIT 1000`;

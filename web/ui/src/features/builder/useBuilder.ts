@@ -9,10 +9,10 @@ import { type Question, questionOf } from './question.ts';
 import { answered, chartQuestion, measured, questionFor, questionShape } from './questionChart.ts';
 import { firstQuestion, type KnownField, tablesOf } from './start.ts';
 
-/** Typing in SQL is waited for this long; a choice by mouse is asked at once. */
+/** Debounce delay for typed SQL. Changes made with the builder's controls run immediately. */
 const TYPING_MILLIS = 500;
 
-/** The rows of a statement, asked anew when it changes; until then the last ones stay. */
+/** Runs a chart's SQL whenever it changes. The previous rows remain until the new rows arrive. */
 export function useRows(sql: string, namespace: string | undefined, chart: ChartSpec) {
   const rowsMax = rowsToRender(chart);
   return useQuery<Answer & ResultData>({
@@ -39,7 +39,7 @@ function useSettled(text: string, millis: number): string {
   return settled;
 }
 
-/** Every table, and the columns of one with the bounds of their values as soon as these are known. */
+/** Returns all tables and the columns of `table`, with value bounds once these have loaded. */
 export function useFields(table: string | undefined) {
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
   const tables = tablesOf(catalog.data);
@@ -53,7 +53,7 @@ export function useFields(table: string | undefined) {
   return { tables, fields, error: catalog.error };
 }
 
-/** A chart in the making: by columns as long as its statement allows, otherwise by SQL. */
+/** The state of the chart builder. It edits a builder query if the SQL can be parsed as one, else the SQL. */
 export function useBuilder(initial: ChartSpec, namespace: string | undefined, isNew: boolean) {
   const [chart, setChart] = useState(initial);
   const [chosen, setChosen] = useState<Kind | null>(() => (isNew ? null : (kindOf(initial) ?? null)));
@@ -71,7 +71,7 @@ export function useBuilder(initial: ChartSpec, namespace: string | undefined, is
     setChart((old) => answered(old, next, fields, kind));
   const change = (part: Partial<ChartSpec>) => setChart((old) => ({ ...old, ...part }));
 
-  // With SQL, what is drawn follows the columns of the rows: at first, and when a column that is drawn is gone.
+  // For custom SQL, derive the encoding from the result: initially, and when an encoded column disappears.
   const drawn = JSON.stringify(chart.encoding ?? {});
   useEffect(() => {
     if (!byHand || rows.isPlaceholderData || columns.length === 0) return;
@@ -94,7 +94,7 @@ export function useBuilder(initial: ChartSpec, namespace: string | undefined, is
     fields,
     error,
     kind: kindOf(chart),
-    /** Whether the rows suit a kind, or can be asked for in a way that does. */
+    /** Whether the result fits a kind, or the builder query can be adapted to fit it. */
     can: (kind: Kind) =>
       kind.fits(shape) ||
       (!!kind.measures &&
@@ -106,11 +106,11 @@ export function useBuilder(initial: ChartSpec, namespace: string | undefined, is
       if (question) ask(questionFor(kind, question, fields), kind);
       else change(lookOf(kind, shape));
     },
-    /** Begins anew with a table, with the picture that says most about it. */
+    /** Starts over with the default chart of a table. */
     chooseTable: async (table: string) => {
       const choice = tables.find((t) => t.table === table);
       if (!choice) return;
-      // Without the bounds of its values, the first picture is as good as the types allow.
+      // If the value bounds cannot be loaded, choose the default chart from the column types alone.
       const fresh: KnownField[] = await client
         .fetchQuery({
           queryKey: ['table', choice.namespace, choice.name],

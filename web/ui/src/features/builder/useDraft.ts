@@ -8,12 +8,12 @@ const KEY = 'weir.draft';
 
 interface Kept {
   spec: DashboardSpec;
-  /** The version that it was made from; 0 for a new dashboard. */
+  /** The saved version that the draft is based on; 0 for a new dashboard. */
   version: number;
   at: number;
 }
 
-/** Of one person and one dashboard, so that nobody finds what somebody else typed at the same browser. */
+/** Drafts are stored per user and dashboard, so that users who share a browser do not see each other's. */
 const keyOf = (person: string, slug: string) => `${KEY}.${person}.${slug}`;
 
 function read(key: string): Kept | null {
@@ -27,15 +27,15 @@ function read(key: string): Kept | null {
 
 interface DraftOf {
   person: string;
-  /** Empty for a new one. */
+  /** Empty for a new dashboard. */
   slug: string;
   spec: DashboardSpec;
   version: number;
 }
 
 /**
- * A dashboard that is being changed. Every step can be taken back, and what is not saved yet survives a closed tab
- * or an ended session: it is kept in this browser.
+ * The draft of a dashboard, with undo and redo. Unsaved changes are stored in localStorage, so they survive a
+ * closed tab or an expired session.
  */
 export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
   const key = keyOf(person, slug);
@@ -56,16 +56,16 @@ export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
         localStorage.setItem(key, JSON.stringify({ spec: steps.now, version: base.version, at: Date.now() }));
       } else localStorage.removeItem(key);
     } catch {
-      // No room: the draft lives as long as this page.
+      // Storage is full: the draft lasts only as long as this page.
     }
   }, [dirty, key, steps.now, base.version]);
 
   return {
     spec,
     dirty,
-    /** The version that a save has to meet. */
+    /** The version that a save expects to replace. */
     version: base.version,
-    /** When the changes were made that this visit began with; null when it began with what is stored. */
+    /** When the restored draft was last changed; null if editing started from the saved dashboard. */
     restoredAt: found?.at ?? null,
     change: (next: DashboardSpec) =>
       setSteps(({ past, now }) => ({ past: [...past, now].slice(-STEPS_MAX), now: next, next: [] })),
@@ -87,7 +87,7 @@ export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
               next: next.slice(1),
             }))
         : null,
-    /** Goes on from another stored version: with its content, or with one's own over it. */
+    /** Rebases on another saved version. `keep` retains the draft; otherwise that version replaces it. */
     rebase: (other: { spec: DashboardSpec; version: number }, keep: boolean) => {
       setBase(other);
       if (!keep) setSteps({ past: [], now: other.spec, next: [] });

@@ -4,7 +4,10 @@ import type { Dashboard, Notebook } from '../../api/types.ts';
 export type Resource = Dashboard | Notebook;
 const PARTS = { Dashboard: 'charts', Notebook: 'cells' };
 
-/** A dashboard or notebook as a file for `./weir apply` and kubectl. YAML 1.1, because there `y` without quotes is a truth value. */
+/**
+ * Serializes a resource for `./weir apply` and kubectl. Uses YAML 1.1 so that the key `y` is quoted: kubectl
+ * would read it as a boolean.
+ */
 export const toYaml = ({ apiVersion, kind, metadata, spec }: Resource): string =>
   stringify(
     {
@@ -20,16 +23,16 @@ export const toYaml = ({ apiVersion, kind, metadata, spec }: Resource): string =
     { version: '1.1', lineWidth: 0, blockQuote: 'literal' },
   );
 
-/** The resource in a text, or an error that says where the text is wrong. What it means, the server checks. */
+/** Parses a resource and checks its basic structure. The server performs the full validation. */
 export function fromYaml<R extends Resource = Dashboard>(text: string, kind: R['kind'] = 'Dashboard'): R {
   const document = parseDocument(text);
   const [first] = document.errors;
   if (first) throw new Error(first.message.split('\n')[0]);
   const value = document.toJS() as { kind?: string; metadata?: { name?: string }; spec?: object } | null;
-  if (value?.kind !== kind) throw new Error(`This is no ${kind}: its “kind” says something else.`);
+  if (value?.kind !== kind) throw new Error(`The YAML is not a ${kind}: check its “kind” field.`);
   const part = PARTS[kind];
   if (!Array.isArray((value.spec as Record<string, unknown>)?.[part]) || !value.metadata?.name) {
-    throw new Error(`A ${kind} has a “metadata.name” and “spec.${part}”.`);
+    throw new Error(`A ${kind} requires “metadata.name” and “spec.${part}”.`);
   }
   return value as R;
 }

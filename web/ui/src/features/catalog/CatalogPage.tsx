@@ -17,7 +17,7 @@ interface CatalogPageProps {
   tab?: string | undefined;
 }
 
-/** The catalog: what there is on the left, one table on the right. */
+/** The catalog browser: the table tree on the left, the selected table on the right. */
 export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
   const [file, setFile] = useState<File | null>(null);
   const session = useSession();
@@ -57,7 +57,7 @@ export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
         {namespace && table && (
           <Link className="btn" href={`/explore?table=${encodeURIComponent(tableName(namespace, table))}`}>
             <ChartColumn size={14} aria-hidden="true" />
-            Make a chart
+            Create chart
           </Link>
         )}
         {namespace && table && (

@@ -6,7 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Eye, Table } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 
-/** Namespaces and their tables and views. */
+/** A searchable list of namespaces with their tables and views. */
 export function CatalogTree({
   namespace,
   table,
@@ -34,7 +34,7 @@ export function CatalogTree({
       />
       {catalog.error && <ErrorNote error={catalog.error} />}
       {catalog.isPending && <Loading />}
-      {catalog.data && shown.length === 0 && <p className="note mut">No table is called “{text}”.</p>}
+      {catalog.data && shown.length === 0 && <p className="note mut">No table matches “{text}”.</p>}
       {shown.map((ns) => (
         <section key={ns.name} aria-label={ns.name}>
           <h2 className="side-head">{ns.name}</h2>

@@ -3,7 +3,7 @@ import { bytes, exact, formatCell, typeKind } from '../../ui/format.ts';
 import { Key } from '../../ui/icons.ts';
 import { Described } from './Described.tsx';
 
-/** A moment is written short; the files tab has it exact. */
+/** Formats a column bound. Timestamps are abbreviated; the Files tab shows exact values. */
 const bound = (text: string, type: string) =>
   formatCell(text, type, typeKind(type) === 'time' ? { kind: 'Date' } : null);
 
@@ -16,7 +16,7 @@ function Range({
   max: string | null | undefined;
   type: string;
 }) {
-  if (min == null || max == null) return <span className="mut">not known</span>;
+  if (min == null || max == null) return <span className="mut">unknown</span>;
   return (
     <>
       {bound(min, type)} – {bound(max, type)}
@@ -24,11 +24,11 @@ function Range({
   );
 }
 
-/** The columns with what the manifests know of them, without reading data. */
+/** Lists the columns of a table with statistics from the manifests, without reading data files. */
 export function Columns({ info }: { info: TableInfo }) {
   const table = info.kind === 'TABLE';
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className="card scroll" aria-label="Columns" tabIndex={0}>
       <table className="t roomy">
         <thead>
@@ -36,7 +36,7 @@ export function Columns({ info }: { info: TableInfo }) {
             <th>Column</th>
             <th>Type</th>
             {table && <th>Range</th>}
-            {table && <th className="r">Empty</th>}
+            {table && <th className="r">Nulls</th>}
             {table && <th className="r">Size</th>}
           </tr>
         </thead>

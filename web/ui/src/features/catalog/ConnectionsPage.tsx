@@ -10,10 +10,10 @@ import './catalog.css';
 
 const KEY = ['connections'];
 
-/** More are tested only when somebody asks: each test is a visit to a database. */
+/** Above this count, connections are tested only on request, because each test connects to a database. */
 const TESTED_AT_ONCE_MAX = 20;
 
-/** Databases outside whose tables are in the catalog, and whether they can be reached. */
+/** Lists the connections to external databases and tests whether each is reachable. */
 export function ConnectionsPage() {
   const connections = useQuery({
     queryKey: KEY,
@@ -40,8 +40,8 @@ export function ConnectionsPage() {
         {connections.isPending && <Loading />}
         {connections.data && rows.length === 0 && (
           <p className="mut">
-            There is no connection yet. A <code>Connection</code> brings the tables of another database into
-            the catalog: <code>./weir apply -f examples/outside</code> makes one.
+            No connections yet. A <code>Connection</code> adds the tables of an external database to the
+            catalog. For an example, run <code>./weir apply -f examples/outside</code>.
           </p>
         )}
         {rows.length > 0 && (
@@ -78,7 +78,7 @@ export function ConnectionsPage() {
   );
 }
 
-/** What the database said when it was last asked, and the button that asks again. */
+/** Shows the latest test result of a connection, and a button that tests it again. */
 function TestCells({ name, ahead }: { name: string; ahead: boolean }) {
   const test = useQuery({
     queryKey: [...KEY, name],
@@ -97,12 +97,12 @@ function TestCells({ name, ahead }: { name: string; ahead: boolean }) {
           <span className="tag accent">testing</span>
         ) : test.error ? (
           <>
-            <span className="tag bad">fails</span> {test.error.message}
+            <span className="tag bad">failed</span> {test.error.message}
             {hint && <span className="mut"> {hint}</span>}
           </>
         ) : test.data ? (
           <>
-            <span className="tag ok">works</span> {test.data}
+            <span className="tag ok">connected</span> {test.data}
           </>
         ) : (
           <span className="mut">not tested</span>

@@ -5,9 +5,9 @@ import { DescriptionForm, type Remark } from './DescriptionForm.tsx';
 
 interface DescribedProps {
   info: TableInfo;
-  /** One of its columns; left out: the table itself. */
+  /** The column to describe; undefined for the table itself. */
   column?: TableColumnInfo;
-  /** Stands before what is said, in its line. */
+  /** Rendered at the start of the first line. */
   children?: ReactNode;
 }
 
@@ -18,10 +18,10 @@ export function Described({ info, column, children }: DescribedProps) {
   const { doc, tags } = column ?? info;
   const owner = column ? null : info.owner;
   const editable = info.editable && !(column && info.kind === 'VIEW');
-  /** A click on a text edits it; the keyboard has the button beside it. */
+  /** Renders a value that is edited on click. Keyboard users use the edit button instead. */
   const said = (remark: Remark, className: string, text: string) => (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the button beside it does the same.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the button beside it does the same.
+    // biome-ignore lint/a11y/noStaticElementInteractions: the edit button is the accessible equivalent.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the edit button is the accessible equivalent.
     <span
       key={text}
       className={`${className} ${editable ? 'editable' : ''}`}
@@ -62,7 +62,7 @@ export function Described({ info, column, children }: DescribedProps) {
       onClick={() => setEditing('doc')}
     >
       <Pencil size={12} aria-hidden="true" />
-      {!column && empty && 'Describe this table'}
+      {!column && empty && 'Add description'}
     </button>
   );
   const labels = (
@@ -86,7 +86,7 @@ export function Described({ info, column, children }: DescribedProps) {
   if (empty && !editable) return null;
   const labelled = Boolean(owner) || tags.length > 0;
   return (
-    <div className="said">
+    <div className="description">
       <div className="row">
         {doc && said('doc', 'table-doc', doc)}
         {!labelled && button}

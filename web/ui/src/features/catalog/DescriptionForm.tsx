@@ -5,13 +5,13 @@ import type { TableColumnInfo, TableDescription, TableInfo } from '../../api/typ
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { DropDialog } from './DropDialog.tsx';
 
-/** What can be said; also the names of the fields. */
+/** The editable metadata fields; also the names of the form controls. */
 export type Remark = 'doc' | 'owner' | 'tags';
 
 interface DescriptionFormProps {
   info: TableInfo;
   column: TableColumnInfo | undefined;
-  /** The field that has the focus first. */
+  /** The field that receives the initial focus. */
   first: Remark;
   onClose: () => void;
 }
@@ -25,7 +25,10 @@ const listOf = (text: string) => [
   ),
 ];
 
-/** Edits the description, owner and tags of a table or column. Only changed fields are sent: others may edit, too. */
+/**
+ * Edits the description, owner and tags of a table or column. Sends only the changed fields, to preserve
+ * concurrent edits of the others.
+ */
 export function DescriptionForm({ info, column, first, onClose }: DescriptionFormProps) {
   const client = useQueryClient();
   const form = useRef<HTMLFormElement>(null);
@@ -86,9 +89,7 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
       }}
     >
       {managed ? (
-        <p className="sm t2">
-          “{before.doc}” comes from a Table resource, which would put it back: change it in that file.
-        </p>
+        <p className="sm t2">“{before.doc}” is managed by a Table resource. Edit the description there.</p>
       ) : (
         <label>
           Description
@@ -103,7 +104,7 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
       )}
       <label>
         Tags
-        <input placeholder="With commas between them" {...field('tags')} />
+        <input placeholder="Comma-separated" {...field('tags')} />
       </label>
       {saving.error && <ErrorNote error={saving.error} />}
       <div className="row">
@@ -115,7 +116,7 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
         </button>
         <span className="mut xs">Enter saves, Esc cancels</span>
         <span className="grow" />
-        {/* What a Table resource has, that alone drops. */}
+        {/* A table that is managed by a Table resource can be dropped only through that resource. */}
         {info.kind === 'TABLE' && !info.docManaged && (
           <button type="button" className="btn ghost small danger" onClick={() => setDropping(true)}>
             Drop {column ? 'column' : 'table'}…
@@ -124,7 +125,7 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
       </div>
     </form>
   );
-  // Not inside of the form, which would hear its keys.
+  // The dialog is outside the form so that its key events do not bubble to the form.
   return (
     <>
       {fields}

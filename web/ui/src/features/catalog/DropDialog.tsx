@@ -8,12 +8,12 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 
 interface DropDialogProps {
   info: TableInfo;
-  /** Left out: the whole table. */
+  /** The column to drop; undefined to drop the table. */
   column: string | undefined;
   onClose: () => void;
 }
 
-/** Asks before a table or column is dropped, and again, with their names, when something uses it. */
+/** Confirms dropping a table or column. If it has dependents, lists them and asks for confirmation again. */
 export function DropDialog({ info, column, onClose }: DropDialogProps) {
   const client = useQueryClient();
   const [, navigate] = useLocation();
@@ -33,15 +33,17 @@ export function DropDialog({ info, column, onClose }: DropDialogProps) {
       <div className="confirm">
         <h2>Drop {name}?</h2>
         {used ? (
-          <p role="alert">{error.message} What uses it will fail.</p>
+          <p role="alert">{error.message} Its dependents will fail.</p>
         ) : (
-          <p className="t2">{column ? 'Its values are' : 'The table and its rows are'} gone for everybody.</p>
+          <p className="t2">
+            {column ? 'The column and its values' : 'The table and its rows'} will be deleted for all users.
+          </p>
         )}
         {error && !used && <ErrorNote error={error} />}
         <div className="row">
           <span className="grow" />
           <button type="button" className="btn" onClick={onClose}>
-            Keep it
+            Cancel
           </button>
           <button
             type="button"
@@ -49,7 +51,7 @@ export function DropDialog({ info, column, onClose }: DropDialogProps) {
             disabled={dropping.isPending}
             onClick={() => dropping.mutate(used)}
           >
-            {used ? 'Drop it all the same' : 'Drop'}
+            {used ? 'Drop anyway' : 'Drop'}
           </button>
         </div>
       </div>

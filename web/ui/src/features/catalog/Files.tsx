@@ -7,7 +7,7 @@ import { Loading } from '../../ui/Loading.tsx';
 
 const FILES_MAX = 500;
 
-/** The data files with the bounds that queries are pruned by. */
+/** Lists the data files of a table with the column bounds that are used for pruning. */
 export function Files({ namespace, info }: { namespace: string; info: TableInfo }) {
   const files = useQuery({
     queryKey: ['files', namespace, info.name],
@@ -17,11 +17,11 @@ export function Files({ namespace, info }: { namespace: string; info: TableInfo 
   if (!files.data) return <Loading />;
   const keys = info.columns.filter((c) => files.data.some((f) => f.min[c.name] !== undefined));
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className="card scroll" aria-label="Files" tabIndex={0}>
       {files.data.length < info.files && (
         <p className="note mut">
-          The first {exact(files.data.length)} of {exact(info.files)} files.
+          Showing the first {exact(files.data.length)} of {exact(info.files)} files.
         </p>
       )}
       <table className="t roomy">

@@ -11,7 +11,7 @@ import { columnLineage, lineagePicture, NODE_HEIGHT, NODE_WIDTH, uncertain } fro
 
 const address = (table: string) => `${objectPath('table', table)}/lineage`;
 
-/** Where the table comes from and what is made of it, table by table and column by column. */
+/** Shows the upstream and downstream lineage of a table, at table and column level. */
 export function Lineage({ namespace, info }: { namespace: string; info: TableInfo }) {
   const lineage = useQuery({
     queryKey: ['lineage', namespace, info.name],
@@ -23,15 +23,14 @@ export function Lineage({ namespace, info }: { namespace: string; info: TableInf
   if (from.length + to.length === 0) {
     return (
       <p className="note mut">
-        No statement that ran here has made this {info.kind === 'VIEW' ? 'view' : 'table'} of others, or
-        others of it.
+        No lineage has been recorded for this {info.kind === 'VIEW' ? 'view' : 'table'}.
       </p>
     );
   }
   return (
     <div className="lineage">
       <Picture lineage={lineage.data} />
-      {!complete && <p className="note mut">There is more. Open a table at the edge to go on from there.</p>}
+      {!complete && <p className="note mut">The graph is truncated. Open a table at its edge to see more.</p>}
       <Columns lineage={lineage.data} order={info.columns.map((column) => column.name)} />
     </div>
   );
@@ -51,8 +50,8 @@ function Picture({ lineage }: { lineage: LineageInfo }) {
             <path key={`${step.source}>${step.target}`} d={path}>
               <title>
                 {step.user
-                  ? `${step.target} was made of ${step.source} by ${step.user}, ${dateTime(step.epochMillis ?? 0)}`
-                  : `${step.target} is made of ${step.source}`}
+                  ? `${step.target} was derived from ${step.source} by ${step.user}, ${dateTime(step.epochMillis ?? 0)}`
+                  : `${step.target} is derived from ${step.source}`}
               </title>
             </path>
           ))}
@@ -88,8 +87,8 @@ function Columns({ lineage, order }: { lineage: LineageInfo; order: string[] }) 
           <thead>
             <tr>
               <th>Column</th>
-              <th>Comes from</th>
-              <th>Goes into</th>
+              <th>Upstream</th>
+              <th>Downstream</th>
             </tr>
           </thead>
           <tbody>
@@ -110,9 +109,7 @@ function Columns({ lineage, order }: { lineage: LineageInfo; order: string[] }) 
         </table>
       )}
       {others.length > 0 && (
-        <p className="note mut">
-          The statements do not tell for certain which columns are shared with {others.join(', ')}.
-        </p>
+        <p className="note mut">Column-level lineage could not be determined for {others.join(', ')}.</p>
       )}
     </section>
   );

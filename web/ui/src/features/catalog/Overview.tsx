@@ -8,7 +8,7 @@ import { Columns } from './Columns.tsx';
 import { Described } from './Described.tsx';
 import { Snapshots } from './Snapshots.tsx';
 
-/** The table at a glance: columns left; size, snapshots and readers right. */
+/** The overview tab of a table: columns on the left; size, snapshots and dependents on the right. */
 export function Overview({ namespace, info }: { namespace: string; info: TableInfo }) {
   return (
     <div className="overview">
@@ -44,7 +44,7 @@ function Glance({ info }: { info: TableInfo }) {
           <dt>Key</dt>
           <dd className="mono">{info.primaryKey.join(', ') || 'none'}</dd>
           <dt>Sorted by</dt>
-          <dd className="mono">{info.sortOrder.join(', ') || 'nothing'}</dd>
+          <dd className="mono">{info.sortOrder.join(', ') || 'none'}</dd>
           {info.partitioning.length > 0 && (
             <>
               <dt>Partitioned by</dt>
@@ -53,7 +53,7 @@ function Glance({ info }: { info: TableInfo }) {
           )}
         </>
       )}
-      <dt>Changed</dt>
+      <dt>Updated</dt>
       <dd>{dateTime(info.updatedEpochMillis)}</dd>
       {info.location && (
         <>
@@ -76,7 +76,7 @@ function UsedBy({ info }: { info: TableInfo }) {
       <div className="card-head">
         <h2>Used by</h2>
       </div>
-      {info.usedBy.length === 0 && <p className="note mut">No dashboard or notebook reads it.</p>}
+      {info.usedBy.length === 0 && <p className="note mut">Not used by any dashboard or notebook.</p>}
       <ul>
         {info.usedBy.map((use) => (
           <li key={`${use.kind}/${use.slug}`}>

@@ -6,7 +6,7 @@ import { Loading } from '../../ui/Loading.tsx';
 
 const ROWS = 100;
 
-/** A few rows, to see what the data looks like. */
+/** Shows a sample of a table's rows. */
 export function SampleRows({ namespace, table }: { namespace: string; table: string }) {
   const sample = useQuery({
     queryKey: ['sample', namespace, table],

@@ -12,18 +12,18 @@ const BRIEF_ROWS = 7;
 interface SnapshotsProps {
   namespace: string;
   table: string;
-  /** Only the newest, with their size as a bar. */
+  /** Shows only the latest snapshots, with their added rows as bars. */
   brief?: boolean;
 }
 
-/** The moment of a snapshot as SQL writes it, in UTC. */
+/** Returns the commit time of a snapshot in UTC, for a SQL literal. */
 const sqlTime = (snapshot: Snapshot) => new Date(snapshot.committedEpochMillis).toISOString();
 
-/** A statement that reads the table as it was at a snapshot. */
+/** Returns the console URL of a time travel query at a snapshot. */
 export const asOfQuery = (namespace: string, table: string, snapshot: Snapshot) =>
   `/sql/new?sql=${encodeURIComponent(`SELECT *\nFROM ${tableName(namespace, table)} AS OF TIMESTAMP '${sqlTime(snapshot)}'\nLIMIT 100`)}`;
 
-/** What was committed, newest first; a click reads the table as it was. */
+/** Lists the snapshots of a table, newest first, each with a link to a time travel query. */
 export function Snapshots({ namespace, table, brief = false }: SnapshotsProps) {
   const snapshots = useQuery({
     queryKey: ['snapshots', namespace, table],
@@ -72,7 +72,7 @@ function Bars({ list }: { list: Snapshot[] }) {
 
 /** Without a total the counts are not known: the writer omitted them, or a row filter hides them. */
 const signed = (value: number | null | undefined, sign: string, total: number | null | undefined) =>
-  value ? `${sign}${exact(value)}` : <span className="mut">{total == null ? 'not known' : 'none'}</span>;
+  value ? `${sign}${exact(value)}` : <span className="mut">{total == null ? 'unknown' : 'none'}</span>;
 
 function Full({ list, namespace, table }: { list: Snapshot[]; namespace: string; table: string }) {
   return (
@@ -86,7 +86,7 @@ function Full({ list, namespace, table }: { list: Snapshot[]; namespace: string;
           <th className="r">Rows</th>
           <th className="r">Files</th>
           <th>Snapshot</th>
-          <th>As it was</th>
+          <th>Time travel</th>
         </tr>
       </thead>
       <tbody>

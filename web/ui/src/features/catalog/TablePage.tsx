@@ -22,7 +22,7 @@ interface TablePageProps {
   tab: string | undefined;
 }
 
-/** Everything that is known of one table or view. */
+/** The detail tabs of a table or view. */
 export function TablePage({ namespace, table, tab }: TablePageProps) {
   const info = useQuery({
     queryKey: ['table', namespace, table],

@@ -10,19 +10,19 @@ import { objectPath } from '../shell/places.ts';
 
 const times = (count: number) => (count === 1 ? 'once' : `${exact(count)} times`);
 
-/** Who and what reads the table, and what is asked most. */
+/** Shows the users and content that read a table, and its most frequent queries. */
 export function Usage({ namespace, table }: { namespace: string; table: string }) {
   const readers = useQuery({
     queryKey: ['readers', namespace, table],
     queryFn: () => loadReaders(namespace, table),
   });
   if (readers.error) return <ErrorNote error={readers.error} />;
-  if (!readers.data) return <Loading label="Loading who reads it" />;
+  if (!readers.data) return <Loading label="Loading usage" />;
   const { days, reads, objects, users, queries } = readers.data;
   return (
     <div className="usage">
       <p className="t2">
-        Read {reads === 0 ? 'by nobody' : <b>{times(reads)}</b>} in the last {days} days.
+        Read {reads === 0 ? '0 times' : <b>{times(reads)}</b>} in the last {days} days.
       </p>
       <div className="usage-readers">
         <Objects objects={objects} />
@@ -35,11 +35,11 @@ export function Usage({ namespace, table }: { namespace: string; table: string }
 
 function Objects({ objects }: { objects: TableReaders['objects'] }) {
   return (
-    <section className="card scroll" aria-label="What reads it">
+    <section className="card scroll" aria-label="Content that reads this table">
       <div className="card-head">
         <h2>Dashboards, notebooks, reports and queries</h2>
       </div>
-      {objects.length === 0 && <p className="note mut">None reads it.</p>}
+      {objects.length === 0 && <p className="note mut">None read this table.</p>}
       {objects.length > 0 && (
         <table className="t roomy">
           <tbody>
@@ -62,11 +62,11 @@ function Objects({ objects }: { objects: TableReaders['objects'] }) {
 
 function Users({ users }: { users: TableReaders['users'] }) {
   return (
-    <section className="card scroll" aria-label="People">
+    <section className="card scroll" aria-label="Users">
       <div className="card-head">
-        <h2>People</h2>
+        <h2>Users</h2>
       </div>
-      {users.length === 0 && <p className="note mut">Nobody has read it.</p>}
+      {users.length === 0 && <p className="note mut">No user has read this table.</p>}
       {users.length > 0 && (
         <table className="t roomy">
           <tbody>
@@ -89,7 +89,7 @@ function Queries({ queries }: { queries: TableReaders['queries'] }) {
   return (
     <section className="card" aria-label="Queries">
       <div className="card-head">
-        <h2>Asked most</h2>
+        <h2>Most frequent queries</h2>
       </div>
       <ol className="usage-queries">
         {queries.map((one, i) => (

@@ -6,7 +6,7 @@ import { ConnectionsPage } from './ConnectionsPage.tsx';
 
 let works = false;
 
-/** Answers as the API does: a statement is submitted, then its rows are asked for. */
+/** Fakes the query API: submitting a statement, then fetching its rows. */
 async function answer(url: string, init?: RequestInit): Promise<Response> {
   const json = (value: unknown) => new Response(JSON.stringify(value));
   const done = { state: 'SUCCEEDED', stats: {}, origin: {} };
@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-it('should say why a connection fails, and that it works once it does', async () => {
+it('should show why a connection fails, and its recovery', async () => {
   render(
     <QueryClientProvider client={new QueryClient()}>
       <ConnectionsPage />

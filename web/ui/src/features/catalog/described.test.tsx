@@ -34,7 +34,7 @@ const TABLE: TableInfo = {
 let table: TableInfo;
 let sent: unknown[];
 
-/** Keeps what is said of the table, as the API does; `Nobody` may not be its owner. `delay` is used. */
+/** Fakes the catalog API. It rejects the owner `Invalid`, and reports the column `delay` as in use. */
 async function answer(url: string, init?: RequestInit): Promise<Response> {
   if (init?.method === 'DELETE') {
     sent.push(url);
@@ -46,8 +46,8 @@ async function answer(url: string, init?: RequestInit): Promise<Response> {
   if (init?.method === 'PATCH') {
     const said = JSON.parse(String(init.body)) as Partial<TableInfo>;
     sent.push(said);
-    if (said.owner === 'Nobody') {
-      const error = { code: 'BAD_REQUEST', message: 'Nobody owns nothing.' };
+    if (said.owner === 'Invalid') {
+      const error = { code: 'BAD_REQUEST', message: 'Invalid owns nothing.' };
       return new Response(JSON.stringify({ error }), { status: 400 });
     }
     if (!('columns' in said)) table = { ...table, ...said };
@@ -77,7 +77,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-it('should change a description where it stands, and send nothing else', async () => {
+it('should edit a description in place, and send only the changed field', async () => {
   const user = userEvent.setup();
   open();
   await user.click(await screen.findByText('What flew.'));
@@ -88,19 +88,19 @@ it('should change a description where it stands, and send nothing else', async (
   expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Edit flights' }));
 });
 
-it('should leave everything as it was on Escape, and say why something was refused', async () => {
+it('should discard changes on Escape, and show why a change was rejected', async () => {
   const user = userEvent.setup();
   open();
   await user.click(await screen.findByRole('button', { name: 'Edit flights' }));
-  await user.type(screen.getByLabelText('Owner'), 'Nobody{Enter}');
-  await screen.findByText('Nobody owns nothing.');
-  expect(screen.getByLabelText<HTMLInputElement>('Owner').value).toBe('Nobody');
+  await user.type(screen.getByLabelText('Owner'), 'Invalid{Enter}');
+  await screen.findByText('Invalid owns nothing.');
+  expect(screen.getByLabelText<HTMLInputElement>('Owner').value).toBe('Invalid');
   await user.keyboard('{Escape}');
   await waitFor(() => expect(screen.queryByLabelText('Owner')).toBeNull());
   screen.getByText('What flew.');
 });
 
-it('should not offer to change what a resource would put back', async () => {
+it('should not offer to edit a description that a resource manages', async () => {
   const user = userEvent.setup();
   open();
   await user.click(await screen.findByRole('button', { name: 'Edit delay' }));
@@ -111,14 +111,14 @@ it('should not offer to change what a resource would put back', async () => {
   await waitFor(() => expect(sent).toEqual([{ columns: { delay: { tags: ['measure', 'late'] } } }]));
 });
 
-it('should only show it to those who may not change the table', async () => {
+it('should be read-only for users who cannot alter the table', async () => {
   table = { ...TABLE, editable: false };
   open();
   await screen.findByText('What flew.');
   expect(screen.queryByRole('button', { name: /Edit/ })).toBeNull();
 });
 
-it('should name what uses a column before it is dropped', async () => {
+it('should list the dependents of a column before it is dropped', async () => {
   const user = userEvent.setup();
   open();
   await user.click(await screen.findByRole('button', { name: 'Edit delay' }));

@@ -16,7 +16,7 @@ const lineage: Lineage = {
   complete: true,
 };
 
-test('draws what a table is made of left of it and what is made of it right', () => {
+test('places upstream tables on the left and downstream tables on the right', () => {
   const { nodes, lines } = lineagePicture(lineage);
   const x = (name: string) => nodes.find((node) => node.name === name)?.x ?? Number.NaN;
   expect(x('s.y')).toBeLessThan(x('s.a'));
@@ -26,7 +26,7 @@ test('draws what a table is made of left of it and what is made of it right', ()
   expect(lines).toHaveLength(4);
 });
 
-test('tells columns where they are known', () => {
+test('returns column lineage where it is known', () => {
   expect(columnLineage(lineage, ['w', 'x'])).toEqual([
     { column: 'x', from: ['s.a.p', 's.a.q'], to: ['s.c.m'] },
   ]);

@@ -6,14 +6,14 @@ const GAP_ACROSS = 72;
 const GAP_DOWN = 10;
 const ROUNDS_MAX = 12;
 
-/** A table in the picture; `x` and `y` are its top left corner, in pixels. */
+/** A table in the lineage graph; `x` and `y` are its top left corner, in pixels. */
 export interface LineageNode {
   name: string;
   x: number;
   y: number;
 }
 
-/** A line from the table that gives to the one that gets. */
+/** An edge from a source table to a target table. */
 export interface LineageLine {
   step: LineageStep;
   path: string;
@@ -26,7 +26,7 @@ export interface LineagePicture {
   height: number;
 }
 
-/** Tables by how many steps they are away: what a table is made of left, what is made of it right. */
+/** Lays out tables in columns by distance: upstream tables to the left, downstream tables to the right. */
 export function lineagePicture(lineage: Lineage): LineagePicture {
   const levels = levelsOf(lineage);
   const columns = new Map<number, string[]>();
@@ -52,7 +52,10 @@ export function lineagePicture(lineage: Lineage): LineagePicture {
   return { nodes: [...nodes.values()], lines, width, height };
 }
 
-/** Each table left of all that is made of it; where tables go in a circle, as far as it gets. */
+/**
+ * Assigns each table a level to the left of its downstream tables. Cycles end after a bounded number of
+ * rounds.
+ */
 function levelsOf(lineage: Lineage): Map<string, number> {
   const levels = new Map<string, number>([[lineage.table, 0]]);
   const place = (name: string, near: string, side: -1 | 1) => {
@@ -78,14 +81,14 @@ function curve(from: LineageNode, to: LineageNode): string {
   return `M${startX},${startY} C${startX + bend},${startY} ${to.x - bend},${endY} ${to.x},${endY}`;
 }
 
-/** What is known of one column of the table: columns as `table.column`. */
+/** The upstream and downstream columns of one column, each as `table.column`. */
 export interface ColumnLineage {
   column: string;
   from: string[];
   to: string[];
 }
 
-/** The columns that get their values from others, or give them to others, in the table's order. */
+/** Returns the lineage of each column that has any, in table order. */
 export function columnLineage(lineage: Lineage, order: string[]): ColumnLineage[] {
   const found = new Map(order.map((column) => [column, { column, from: [], to: [] } as ColumnLineage]));
   for (const step of lineage.from.filter((one) => one.target === lineage.table)) {
@@ -101,7 +104,7 @@ export function columnLineage(lineage: Lineage, order: string[]): ColumnLineage[
   return [...found.values()].filter((one) => one.from.length > 0 || one.to.length > 0);
 }
 
-/** Tables next to this one of which the statements do not tell the columns. */
+/** Returns the adjacent tables for which column-level lineage is unknown. */
 export const uncertain = (lineage: Lineage): string[] => [
   ...new Set(
     [...lineage.from, ...lineage.to]

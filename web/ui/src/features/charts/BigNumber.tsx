@@ -10,7 +10,7 @@ interface BigNumberProps {
   unfiltered?: ResultData | undefined;
 }
 
-/** A key figure: the value of the first row, its course over `x`, and what it is compared with. */
+/** A KPI card: the value of the first row, a sparkline over `x`, and a comparison. */
 export function BigNumber({ spec, data, unfiltered }: BigNumberProps) {
   const plan = planChart(spec, data);
   const [first = []] = data.rows;

@@ -9,9 +9,9 @@ import { planChart } from './plan.ts';
 type Wanted = Pick<ChartInput, 'spec' | 'data' | 'selected' | 'unfiltered'>;
 
 interface ChartCanvasProps extends Wanted {
-  /** Called with the row of the mark that was chosen. */
+  /** Called with the row index of the selected mark. */
   onMark?: ((row: number) => void) | undefined;
-  /** Called once something is on screen, with the milliseconds that it took. */
+  /** Called after each render, with its duration in milliseconds. */
   onDrawn?: ((millis: number) => void) | undefined;
 }
 
@@ -20,7 +20,7 @@ interface Size {
   height: number;
 }
 
-/** Told by the browser after its layout: to ask for it here would force a layout for each chart. */
+/** Observes the size of an element. Measuring it directly would force a layout for each chart. */
 function useSize(box: React.RefObject<HTMLDivElement | null>): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useEffect(() => {
@@ -46,11 +46,11 @@ function useChart(
   const [chart, setChart] = useState<ECharts | null>(null);
   const latest = useRef(size);
   latest.current = size;
-  // Once it was to be seen it stays: what is hidden for a while is not made anew.
+  // Once the chart has been visible, retain the instance, so that hiding it does not recreate it.
   const seen = useRef(false);
   seen.current ||= size !== null && size.width > 0 && size.height > 0;
   const visible = seen.current;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a type with another engine is drawn by another component.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of engine remounts this component.
   useEffect(() => {
     let made: ECharts | undefined;
     let gone = false;
@@ -67,7 +67,7 @@ function useChart(
   return chart;
 }
 
-/** A chart drawn by ECharts. Arrow keys walk its points, Enter chooses one. */
+/** A chart rendered by ECharts. Arrow keys move between its points, and Enter selects one. */
 export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn }: ChartCanvasProps) {
   const frame = useRef<HTMLDivElement>(null);
   const box = useRef<HTMLDivElement>(null);
@@ -145,7 +145,7 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
       <div
         className="chart"
         role="img"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys walk the points.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys move between the points.
         tabIndex={0}
         aria-label={summary(spec, plan?.data ?? data)}
         data-drawn={drawn}

@@ -6,7 +6,7 @@ import { planChart } from './plan.ts';
 import { tableColumns } from './tableColumns.ts';
 import { isChosen } from './values.ts';
 
-/** Rows that are drawn; more belongs into the console. */
+/** The most rows that a table chart renders. Larger results belong in the console. */
 const ROWS_MAX = 1000;
 
 interface ChartTableProps {
@@ -18,7 +18,7 @@ interface ChartTableProps {
   onMark?: ((row: number) => void) | undefined;
 }
 
-/** A chart's rows as a table: the Table type, and every other type on demand. */
+/** Renders a chart's rows as a table: always for the Table type, and on request for other types. */
 export function ChartTable({ spec, data, selected, all, onMark }: ChartTableProps) {
   const table: ChartSpec = spec.type === 'Table' ? spec : { name: spec.name, type: 'Table' };
   const plan = planChart(table, data, { rowsMax: ROWS_MAX });

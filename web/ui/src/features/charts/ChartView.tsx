@@ -17,7 +17,7 @@ interface ChartViewProps {
   onDrawn?: ((millis: number) => void) | undefined;
 }
 
-/** A chart of any type, or its rows. Fills the box that it is in. */
+/** Renders a chart of any type, or its rows as a table. Fills its container. */
 export function ChartView({ spec, data, unfiltered, selected, asTable, onMark, onDrawn }: ChartViewProps) {
   if (spec.type === 'BigNumber' && !asTable)
     return <BigNumber spec={spec} data={data} unfiltered={unfiltered} />;

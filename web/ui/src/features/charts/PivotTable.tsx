@@ -12,7 +12,7 @@ export function PivotTable({ spec, data }: { spec: ChartSpec; data: ResultData }
     <ChartFrame notices={plan.notices}>
       <section
         className="scroll"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
         tabIndex={0}
         aria-label={spec.title ?? spec.name}
         style={{ position: 'absolute', inset: 0 }}

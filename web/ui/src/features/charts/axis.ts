@@ -3,9 +3,9 @@ import { isIdentifier, toNumber, toTime, typeKind } from '../../ui/format.ts';
 import { columnCells, labelOf, type ResultData, typeAt } from './data.ts';
 import { valueText } from './values.ts';
 
-/** One place on an axis: a value that the column has. */
+/** A distinct value of a column on an axis. */
 export interface Place {
-  /** The same for the same value, and only then. */
+  /** Uniquely identifies the value. */
   key: string;
   label: string;
   cell: unknown;
@@ -20,7 +20,7 @@ const YEAR = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oc
 const naturally = new Intl.Collator('en', { numeric: true }).compare;
 const begin = (text: string) => text.slice(0, 3).toLowerCase();
 
-/** How texts follow one another by their meaning; null for those that have no order of their own. */
+/** Returns a comparator for strings with a natural order (numbers, weekdays, months); otherwise null. */
 function textOrder(texts: string[]): ((a: string, b: string) => number) | null {
   if (texts.every((text) => /^\d/.test(text))) return naturally;
   const names = [WEEK, YEAR].find((list) => texts.every((text) => list.includes(begin(text))));
@@ -28,10 +28,9 @@ function textOrder(texts: string[]): ((a: string, b: string) => number) | null {
 }
 
 /**
- * The values of a column, each once, in the order of an axis: times, numbers, days of the week and whatever begins
- * with a digit by their value, other texts as the rows have them. Null is last.
- *
- * `ranked`: the rows are a ranking, in which only times leave their place.
+ * Returns the distinct values of a column in axis order. Timestamps, numbers, weekdays, months and strings
+ * that start with a digit are sorted; other strings keep their row order. Null is last. If `ranked`, the rows
+ * are a ranking and only timestamps are sorted.
  */
 export function placesOf(sources: ResultData[], at: number, ranked = false): Place[] {
   const seen = new Map<string, Place>();
@@ -55,13 +54,13 @@ export function placesOf(sources: ResultData[], at: number, ranked = false): Pla
   return [...places, ...nothing];
 }
 
-/** Whether the numbers of a column are written as their digits, without separators or units. */
+/** Whether a numeric column holds identifiers, which are shown without separators or units. */
 export const isPlain = (data: ResultData, at: number) =>
   isIdentifier(data.columns[at]?.name ?? '', typeAt(data, at), columnCells(data, at));
 
 export type Scale = 'time' | 'value' | 'category';
 
-/** What kind of axis shows a column truly: equal steps only for what has no distances. */
+/** Returns the axis type for a column. Only values without a distance are spaced evenly, as categories. */
 export function scaleOf(spec: ChartSpec, data: ResultData, at: number): Scale {
   const kind = typeKind(typeAt(data, at));
   if (kind === 'time') return 'time';
@@ -72,15 +71,15 @@ export function scaleOf(spec: ChartSpec, data: ResultData, at: number): Scale {
     : 'category';
 }
 
-/** An axis along which lines run, and where each row stands on it. */
+/** The x axis of a line chart, and the position of each row on it. */
 export interface LineAxis {
   scale: Scale;
   places: Place[];
-  /** Null for a row that has no place: its value is null where the axis measures. */
+  /** Returns null for a row whose value is null on a time or value axis. */
   position: (data: ResultData, row: unknown[]) => number | null;
 }
 
-/** The axis of the rows' column `at`. */
+/** Builds the axis for the column with index `at`. */
 export function lineAxis(spec: ChartSpec, sources: ResultData[], at: number): LineAxis {
   const scale = scaleOf(spec, sources[0] ?? { columns: [], rows: [] }, at);
   const places = placesOf(sources, at);

@@ -32,14 +32,14 @@ import {
 import type { Viewport } from './planRows.ts';
 import { isChosen } from './values.ts';
 
-/** Bars of more categories than this cannot be told apart. */
+/** With more categories than this, bars become unreadable. */
 const BARS_MAX = 60;
 const ROW_PX_MIN = 15;
 
-/** Bars over time or numbers may be as thin as this. */
+/** The minimum bar width on a time or numeric axis. */
 const THIN_PX = 4;
 
-/** Whether a cross-filter is set and this row is not what it chose. */
+/** Whether a cross-filter is active and excludes this row. */
 export function isFaded({ spec, data, selected }: ChartInput, row: unknown[]): boolean {
   const field = columnAt(data, spec.crossFilter?.field);
   return selected !== undefined && field >= 0 && !isChosen(row[field], typeAt(data, field), selected);
@@ -59,7 +59,7 @@ export function barsThatFit(spec: ChartSpec, data: ResultData, { width = 0, heig
   return Math.max(BARS_MAX, ordered ? Math.floor(width / THIN_PX) : 0);
 }
 
-/** Bar, upright or lying. */
+/** Builds the ECharts option of a vertical or horizontal bar chart. */
 export function barOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const lying = spec.horizontal === true;
@@ -151,7 +151,7 @@ export function barOption(input: ChartInput): Option {
   };
 }
 
-/** The numbers in a column of their own at the right edge, where no bar or line crosses them. */
+/** Renders the values in a column at the right edge, where no bar or line overlaps them. */
 function valueColumn({ spec, data, tokens: t }: ChartInput, places: Place[], y: number) {
   const e = encoded(spec, data);
   const values = new Map(data.rows.map((row) => [keyOf(data, row, e.x), measureText(spec, row, y)]));

@@ -19,7 +19,7 @@ const BUILDERS: Builders = {
   Pie: pieOption,
 };
 
-/** Types whose code is loaded only by pages that have such a chart. */
+/** Chart types whose code is loaded lazily, only by pages that use them. */
 const MORE: ChartSpec['type'][] = ['BoxPlot', 'Calendar', 'Funnel', 'Sankey', 'Treemap'];
 const MAPS: ChartSpec['type'][] = ['PointMap', 'RegionMap'];
 const ENGINES = {
@@ -30,7 +30,7 @@ const ENGINES = {
 
 export const addBuilders = (more: Builders) => Object.assign(BUILDERS, more);
 
-/** What draws a type. */
+/** Returns the code chunk that renders a chart type. */
 export const engineOf = (type: ChartSpec['type']) =>
   MAPS.includes(type) ? 'map' : MORE.includes(type) ? 'more' : 'usual';
 export async function loadEngine(type: ChartSpec['type']) {
@@ -38,12 +38,12 @@ export async function loadEngine(type: ChartSpec['type']) {
   return engine;
 }
 
-/** What ECharts is to draw; null for the types that are drawn without it. */
+/** Builds the ECharts option of a chart; null for types that do not use ECharts. */
 export const buildOption = (input: ChartInput): Option | null => BUILDERS[input.spec.type]?.(input) ?? null;
 
 export const isDrawn = (type: ChartSpec['type']) => type in BUILDERS || engineOf(type) !== 'usual';
 
-/** One sentence for those who cannot see the chart: what it shows, how much, and its ends. */
+/** Describes a chart for screen readers: its measure, number of points, minimum and maximum. */
 export function summary(spec: ChartSpec, data: ResultData): string {
   const e = encoded(spec, data);
   const y = spec.encoding?.value ? e.value : (e.y[0] ?? -1);

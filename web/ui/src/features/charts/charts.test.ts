@@ -48,7 +48,7 @@ describe('bars', () => {
     crossFilter: { filter: 'origin', field: 'origin' },
   };
 
-  it('should know the row of every mark', () => {
+  it('should map every mark to its row', () => {
     const drawn = marks(buildOption(input(spec, airports)));
     expect(drawn.map((m) => [m.value, m.row])).toEqual([
       [0.25, 0],
@@ -57,7 +57,7 @@ describe('bars', () => {
     ]);
   });
 
-  it('should fade what the cross-filter did not choose, and mark what is beyond the threshold', () => {
+  it('should fade marks outside the cross-filter, and highlight those beyond the threshold', () => {
     const t = tokensOf('light');
     const chosen = marks(buildOption(input(spec, airports, { selected: { values: ['ORD'] } })));
     expect(chosen.map((m) => m.itemStyle?.color)).toEqual([t.cat[0], t.seq[1], undefined]);
@@ -65,11 +65,11 @@ describe('bars', () => {
     expect(over.map((m) => m.itemStyle?.color)).toEqual([t.cat[1], t.cat[0], undefined]);
   });
 
-  it('should draw at most the limit', () => {
+  it('should render at most the limit', () => {
     expect(marks(buildOption(input({ ...spec, limit: 2 }, airports)))).toHaveLength(2);
   });
 
-  it('should keep a ranking, and put times and numbers in their order', () => {
+  it('should preserve a ranking, and sort times and numbers', () => {
     const categories = (type: string, cells: unknown[], more: Partial<ChartSpec> = {}) => {
       const rows = cells.map((cell, i) => [cell, 10 - i]);
       const option = buildOption(
@@ -93,7 +93,7 @@ describe('bars', () => {
     expect(categories('INTEGER', [20_000, 10_000], { horizontal: true })).toEqual(['20000', '10000']);
   });
 
-  it('should mark the chosen one, however its value is written', () => {
+  it('should highlight the selected mark, however its value is formatted', () => {
     const t = tokensOf('light');
     const colours = (type: string, cells: unknown[], selected: FilterChoice) =>
       marks(
@@ -119,7 +119,7 @@ describe('bars', () => {
     expect(colours('VARCHAR', ['', 'null', null], { values: [null] })).toEqual([false, false, true]);
   });
 
-  it('should name the empty text', () => {
+  it('should label the empty string', () => {
     const option = buildOption(
       input(
         spec,
@@ -141,7 +141,7 @@ describe('bars', () => {
 });
 
 describe('values', () => {
-  it('should be written as the engine does, and compared by what they mean', () => {
+  it('should be formatted as the engine does, and compared by value', () => {
     expect(valueText('2025-01-01T10:00:00', 'TIMESTAMP')).toBe('2025-01-01 10:00:00');
     expect(valueText(5, 'DOUBLE')).toBe('5.0');
     expect(isValue('1.50', 'DECIMAL(9,2)', '1.5')).toBe(true);
@@ -165,18 +165,18 @@ describe('lines', () => {
   );
   const spec: Partial<ChartSpec> = { type: 'TimeSeries', encoding: { x: 'day', y: ['raw', 'mean'] } };
 
-  it('should draw the first of several measures as bars, and times as times', () => {
+  it('should render the first of several measures as bars, on a time axis', () => {
     const option = buildOption(input(spec, days));
     expect(option?.series.map((s) => s.type)).toEqual(['bar', 'line']);
     expect(marks(option)[0]?.value).toEqual([Date.UTC(2001, 0, 1), 1]);
   });
 
-  it('should keep the unfiltered line behind', () => {
+  it('should show the unfiltered line for comparison', () => {
     const option = buildOption(input(spec, days, { unfiltered: days }));
     expect(option?.series[0]).toMatchObject({ name: 'unfiltered', silent: true });
   });
 
-  it('should add up series by their x and not by their place', () => {
+  it('should stack series by x rather than by index', () => {
     const kinds = data(
       [
         ['day', 'DATE'],
@@ -202,7 +202,7 @@ describe('lines', () => {
     }
   });
 
-  it('should run along the axis, whatever the order of the rows', () => {
+  it('should sort points along the axis, regardless of the row order', () => {
     const line = (type: string, cells: unknown[]) => {
       const rows = cells.map((cell, i) => [cell, i]);
       const option = buildOption(
@@ -279,14 +279,14 @@ describe('every type', () => {
     expect(option?.series.length).toBeGreaterThan(0);
   });
 
-  it('should leave figures and tables to HTML', () => {
+  it('should leave big numbers and tables to HTML', () => {
     expect(buildOption(input({ type: 'BigNumber' }, any))).toBeNull();
     expect(buildOption(input({ type: 'Table' }, any))).toBeNull();
   });
 });
 
 describe('measures', () => {
-  it('should have whole steps for whole numbers, and end shares at the whole', () => {
+  it('should have integer ticks for integers, and end percentages at 100%', () => {
     const axis = (more: Partial<ChartSpec>, values: number[]) =>
       (
         buildOption(
@@ -310,7 +310,7 @@ describe('measures', () => {
 });
 
 describe('streams', () => {
-  it('should have two nodes for a place where they lead back', () => {
+  it('should use separate source and target nodes for cyclic links', () => {
     expect(
       hasCycle([
         { source: 'a', target: 'b' },
@@ -342,7 +342,7 @@ describe('streams', () => {
 });
 
 describe('maps', () => {
-  it('should know countries by name and by code', () => {
+  it('should recognize countries by name and by code', () => {
     const germany = countryKey('Germany');
     expect(germany).toBe('276');
     expect(['DE', 'deu', '276', 276].map(countryKey)).toEqual(Array(4).fill(germany));
@@ -357,7 +357,7 @@ describe('maps', () => {
     ]);
   });
 
-  it('should colour the countries of the rows', () => {
+  it('should color the countries of the rows', () => {
     const visits = data(
       [
         ['country', 'VARCHAR'],
@@ -376,7 +376,7 @@ describe('maps', () => {
     ]);
   });
 
-  it('should put points where they are, without those that are nowhere', () => {
+  it('should position points, and omit those without valid coordinates', () => {
     const places = data(
       [
         ['lon', 'DOUBLE'],
@@ -395,7 +395,7 @@ describe('maps', () => {
     expect(marks(option).map((m) => [m.value, m.row])).toEqual([[[-87.9, 41.97], 0]]);
   });
 
-  it('should show all places in the shape of the card', () => {
+  it('should fit all points to the aspect ratio of the card', () => {
     const view = viewOf({ west: 5, south: 47, east: 15, north: 55 }, 600, 300);
     expect(view.west).toBeLessThan(5);
     expect(view.north).toBeGreaterThan(55);
@@ -407,7 +407,7 @@ describe('maps', () => {
 });
 
 describe('histogram', () => {
-  it('should show a gap where no row gives a bin', () => {
+  it('should show a gap for a missing bin', () => {
     const bin = (start: number, row: number) => ({ start, label: `${start}`, count: 1, row });
     expect(completed([bin(20, 0), bin(0, 1), bin(5, 2)]).map((b) => [b.start, b.count])).toEqual([
       [0, 1],
@@ -418,11 +418,11 @@ describe('histogram', () => {
     ]);
   });
 
-  it('should make no bin of nothing', () => {
+  it('should not create a bin for null', () => {
     expect(completed([])).toEqual([]);
   });
 
-  it('should find the width of its bins and the share beyond', () => {
+  it('should compute the bin width and the share beyond the threshold', () => {
     expect(binWidth([10, 0, 5, 20])).toBe(5);
     expect(
       shareBeyond(
@@ -437,22 +437,22 @@ describe('histogram', () => {
 });
 
 describe('heat map', () => {
-  it('should cut the values into round pieces that cover them', () => {
+  it('should split the values into round steps that cover them', () => {
     const list = pieces([0.02, 0.58], ['a', 'b', 'c', 'd', 'e', 'f', 'g'], String);
     expect(list.map((p) => p.gte)).toEqual([0, 0.1, 0.2, 0.3, 0.4, 0.5]);
     expect(list.at(-1)).toMatchObject({ label: '0.5+' });
     expect(pieces([7], ['a', 'b', 'c', 'd'], String).length).toBeGreaterThan(0);
   });
 
-  it('should step in round numbers', () => {
+  it('should use round steps', () => {
     expect(niceStep(0, 0.58, 6)).toBeCloseTo(0.1);
     expect(niceStep(0, 9000, 6)).toBe(2000);
     expect(niceStep(5, 5, 6)).toBeGreaterThan(0);
   });
 });
 
-describe('key figures', () => {
-  it('should set number and unit apart', () => {
+describe('big numbers', () => {
+  it('should separate number and unit', () => {
     expect(figure({ name: 'c', type: 'BigNumber', format: { kind: 'Percent' } }, 0.2089)).toEqual({
       number: '20.9',
       unit: '%',
@@ -473,7 +473,7 @@ describe('key figures', () => {
     expect(difference({ ...share, format: {} }, 830, 2_949_089)).toBe('−99.97%');
   });
 
-  it('should thin a long course without losing its level', () => {
+  it('should downsample a long trend without changing its level', () => {
     const course = thinned(
       Array.from({ length: 1000 }, (_, i) => i),
       10,
@@ -483,16 +483,16 @@ describe('key figures', () => {
   });
 });
 
-describe('safety and words', () => {
+describe('escaping, colors and summaries', () => {
   it('should not let a value become markup in a tooltip', () => {
     expect(escapeHtml('<img onerror="x">')).toBe('&lt;img onerror=&quot;x&quot;&gt;');
   });
 
-  it('should give different groups different colours as long as there are some', () => {
+  it('should give groups distinct colors until the palette is exhausted', () => {
     expect(new Set(colourIndexes(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'], true, 8)).size).toBe(8);
   });
 
-  it('should say what a chart shows', () => {
+  it('should summarize a chart for screen readers', () => {
     const spec: ChartSpec = {
       name: 'c',
       title: 'By origin',

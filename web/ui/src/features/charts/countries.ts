@@ -3,10 +3,10 @@ import codes from 'i18n-iso-countries/codes.json';
 import english from 'i18n-iso-countries/langs/en.json';
 import { feature } from 'topojson-client';
 import type { GeometryCollection, Topology } from 'topojson-specification';
-// Made with Natural Earth, whose outlines are in the public domain. As text: read when the first map is drawn.
+// Made with Natural Earth (public domain). Imported as a string and parsed when the first map is rendered.
 import atlas from 'world-atlas/countries-50m.json?raw';
 
-/** A part of the world, in degrees. */
+/** A bounding box, in degrees. */
 export interface Box {
   west: number;
   south: number;
@@ -14,23 +14,23 @@ export interface Box {
   north: number;
 }
 
-/** A piece of land: its border, and those of the holes in it. */
+/** A polygon of land: its outer ring, followed by its holes. */
 export interface Land {
   rings: Position[][];
   box: Box;
 }
 
 export interface Country {
-  /** Its number in ISO 3166-1, or its name when it has none. */
+  /** The ISO 3166-1 numeric code, or the name if the country has no code. */
   key: string;
   name: string;
-  /** The largest first. */
+  /** The polygons of the country, largest first. */
   lands: Land[];
 }
 
 interface World {
   countries: Country[];
-  /** Keys by names and codes as people write them. */
+  /** Country keys by normalized name or ISO code. */
   keys: Map<string, string>;
 }
 
@@ -48,7 +48,10 @@ export function boxAround(points: Position[]): Box {
 const TURN = 360;
 const SOUTH_POLE = -90;
 
-/** A ring in a plane: what crosses the 180th meridian goes on beyond it, and what goes around the pole ends there. */
+/**
+ * Flattens a ring: it continues past the antimeridian instead of wrapping, and a ring around the South Pole
+ * is closed there.
+ */
 function unrolled(ring: Position[]): Position[] {
   let turns = 0;
   const line = ring.map(([x = 0, y = 0], i) => {
@@ -94,7 +97,7 @@ function read(): World {
 }
 
 let world: World | undefined;
-/** Every country with its outlines. */
+/** Returns all countries with their outlines. */
 export function countriesOfTheWorld(): World {
   world ??= read();
   return world;
@@ -102,7 +105,9 @@ export function countriesOfTheWorld(): World {
 
 const NUMBER_LENGTH = 3;
 
-/** The key of the country that a cell names in English, or by one of its ISO codes; undefined when it is none. */
+/**
+ * Returns the key of the country that a cell identifies by English name or ISO code; undefined if unknown.
+ */
 export function countryKey(cell: unknown): string | undefined {
   const text = plain(String(cell ?? ''));
   const written = /^\d+$/.test(text) ? text.padStart(NUMBER_LENGTH, '0') : text;

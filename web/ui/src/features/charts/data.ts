@@ -9,7 +9,7 @@ import {
   typeKind,
 } from '../../ui/format.ts';
 
-/** Columns and rows as an answer carries them. */
+/** The columns and rows of a query result. */
 export interface ResultData {
   columns: ResultColumn[];
   rows: unknown[][];
@@ -26,7 +26,7 @@ const ROWS_DEFAULT = 10_000;
 /** Rows to fetch for a chart, as `ChartQuery.rowsToRender` on the server. `planChart` applies the `limit`. */
 export const rowsToRender = (spec: ChartSpec) => Math.max(ROWS_DEFAULT, spec.limit ?? 0);
 
-/** Where a column is, by name; names of SQL do not mind case. -1 when there is none. */
+/** Returns the index of a column, falling back to a case-insensitive match; -1 if not found. */
 export function columnAt(data: ResultData, name: string | null | undefined): number {
   if (!name) return -1;
   const exact = data.columns.findIndex((c) => c.name === name);
@@ -36,7 +36,7 @@ export function columnAt(data: ResultData, name: string | null | undefined): num
 export const typeAt = (data: ResultData, at: number) => data.columns[at]?.type ?? '';
 export const columnCells = (data: ResultData, at: number) => data.rows.map((row) => row[at]);
 
-/** What a chart draws, found in the result: columns by place. */
+/** The column index of each encoding channel; -1 for an unused channel. */
 export interface Encoded {
   x: number;
   y: number[];
@@ -47,7 +47,7 @@ export interface Encoded {
   compare: number;
 }
 
-/** Finds the encoding's columns; what it does not say is taken from the types, left to right. */
+/** Resolves the encoding to column indexes. Unspecified channels are inferred from the column types. */
 export function encoded(spec: ChartSpec, data: ResultData): Encoded {
   const e = spec.encoding ?? {};
   const kinds = data.columns.map((c) => typeKind(c.type));
@@ -81,7 +81,9 @@ export const numberAt = (row: unknown[], at: number) => (at < 0 ? null : toNumbe
 const DAY = 86_400_000;
 const grains = new WeakMap<ResultData, Map<number, Grain>>();
 
-/** How exactly a column of times has to be written: by month when all of them begin one. */
+/**
+ * Returns the coarsest precision that represents a time column, such as month if all values start a month.
+ */
 export function grainOf(data: ResultData, at: number): Grain {
   const known = grains.get(data)?.get(at);
   if (known) return known;
@@ -97,10 +99,10 @@ export function grainOf(data: ResultData, at: number): Grain {
   return grain;
 }
 
-/** A text that could not be seen, or taken for null, is written in quotes. */
+/** Quotes a string that is blank or could be mistaken for null. */
 const visible = (text: string) => (/^\s*$|^null$/.test(text) ? `'${text}'` : text);
 
-/** A cell as a category or point in time is written on an axis or in a tooltip. */
+/** Formats a cell as an axis or tooltip label. */
 export function labelOf(data: ResultData, row: unknown[], at: number): string {
   const cell = row[at];
   if (cell === null || cell === undefined) return 'null';
@@ -109,18 +111,18 @@ export function labelOf(data: ResultData, row: unknown[], at: number): string {
     if (time !== null) return dataTime(time, grainOf(data, at));
   }
   if (!isNumber(data, at)) return visible(formatCell(cell, typeAt(data, at)) ?? 'null');
-  // A whole number that names a category or a point is no amount: its digits are enough.
+  // An integer used as a label is not a quantity, so it gets no thousands separators.
   const whole = /^-?\d+$/.test(String(cell));
   return formatCell(cell, typeAt(data, at), { kind: whole ? 'Identifier' : 'Number' }) ?? 'null';
 }
 
-/** A cell of a measure, as an amount. */
+/** Formats a cell as a quantity. */
 export const amountOf = (data: ResultData, row: unknown[], at: number) =>
   isNumber(data, at)
     ? (formatCell(row[at], typeAt(data, at), { kind: 'Number' }) ?? 'null')
     : labelOf(data, row, at);
 
-/** The name of a measure, as its column is called, with spaces. */
+/** Returns the display name of a column, with spaces instead of underscores. */
 export const measureName = (data: ResultData, at: number) =>
   (data.columns[at]?.name ?? '').replaceAll('_', ' ');
 
@@ -135,21 +137,21 @@ export function measureText(spec: ChartSpec, row: unknown[], at: number): string
 
 export const isStacked = (spec: ChartSpec) => spec.stacked === true || spec.type === 'Area';
 
-/** The number with its unit, for labels that stand alone. */
+/** Formats a number with its unit, for standalone labels. */
 export function withUnit(spec: ChartSpec, value: number | null): string {
   const unit =
     spec.format?.kind === 'Duration' || spec.format?.kind === 'Money' ? '' : (spec.format?.unit ?? '');
   return formatted(spec, value) + (unit && value !== null ? ` ${unit}` : '');
 }
 
-/** One line or bar group: its name and, for each of its points, the row that it comes from. */
+/** One line or group of bars: its name, its measure column and the row index of each point. */
 export interface Series {
   name: string;
   y: number;
   rows: number[];
 }
 
-/** Groups that get a colour of their own; there are eight, and the last is for the rest. */
+/** The number of series with a distinct color. The last color is used for Other. */
 export const GROUPS_MAX = 8;
 
 /** Splits the rows by the series column, or makes one series of each measure. */
@@ -170,7 +172,7 @@ export function seriesOf(data: ResultData, e: Encoded): Series[] {
 }
 
 const HASH_PRIME = 16_777_619;
-/** FNV-1a: spreads names over the palette, the same on every page. */
+/** FNV-1a hash, which maps a name to the same palette entry on every page. */
 function hash(text: string): number {
   let h = 2_166_136_261;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), HASH_PRIME);
@@ -178,8 +180,8 @@ function hash(text: string): number {
 }
 
 /**
- * A palette index for each name. A value keeps its colour from chart to chart as long as no other value of
- * the same chart has taken it; measures of one table are simply numbered.
+ * Returns a palette index for each name. If `sticky`, a name keeps its color across charts unless another
+ * name in the same chart has taken it; otherwise colors are assigned in order.
  */
 export function colourIndexes(names: string[], sticky: boolean, palette: number): number[] {
   const taken = new Set<number>();

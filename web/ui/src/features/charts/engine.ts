@@ -13,7 +13,7 @@ import { init, use } from 'echarts/core';
 import { LabelLayout } from 'echarts/features';
 import { CanvasRenderer } from 'echarts/renderers';
 
-// Only what the charts of Weir use; everything else stays out of the bundle.
+// Register only the ECharts modules that Weir uses, to keep the bundle small.
 use([
   BarChart,
   HeatmapChart,

@@ -6,7 +6,7 @@ import type { ChartPlan } from './plan.ts';
 
 const SPARK_POINTS = 60;
 
-/** At most so many points, each the mean of its neighbours. */
+/** Downsamples to at most `max` points by averaging adjacent values. */
 export function thinned(values: number[], max = SPARK_POINTS): number[] {
   if (values.length <= max) return values;
   const size = values.length / max;
@@ -16,17 +16,17 @@ export function thinned(values: number[], max = SPARK_POINTS): number[] {
   });
 }
 
-/** How a number differs from what it is compared with: percentages in points, others in percent. */
+/** Formats the difference from a baseline: in percentage points for percentages, otherwise in percent. */
 export function difference(spec: ChartSpec, value: number, base: number): string {
   const sign = value >= base ? '+' : '−';
   if (spec.format?.kind === 'Percent') return `${sign}${Math.abs((value - base) * 100).toFixed(1)} pp`;
   if (base === 0) return '';
   const share = Math.abs((value - base) / base);
-  // Nearly all is not all: 830 of 2,949,089 are 99.97% less.
+  // Avoid rounding to 100%: 830 is 99.97% less than 2,949,089.
   return `${sign}${percent(share, share < 1 && share >= 0.9995 ? 2 : 1)}`;
 }
 
-/** The figure and its unit apart, so that the unit can be smaller. */
+/** Formats a value as a number and a separate unit, so that the unit can be styled smaller. */
 export function figure(spec: ChartSpec, value: number): { number: string; unit: string } {
   const text = formatNumber(value, spec.format);
   const parts = /^(.*\d)\s?([^\d\s]*)$/.exec(text);
@@ -37,7 +37,7 @@ export function figure(spec: ChartSpec, value: number): { number: string; unit: 
   return { number: parts?.[1] ?? text, unit: unit.filter(Boolean).join(' ') };
 }
 
-/** The measure along `x`, whatever the order of the rows; empty for a chart without `x`. */
+/** Returns the sparkline values, sorted by `x`; empty for a chart without `x`. */
 export function courseOf(spec: ChartSpec, data: ResultData): number[] {
   if (!spec.encoding?.x) return [];
   const e = encoded(spec, data);
@@ -84,7 +84,7 @@ export function caption({ spec, data, notices }: ChartPlan, unfiltered?: ResultD
   return [periodOf(spec, data), ...notices, compared].filter(Boolean).join(' · ');
 }
 
-/** What stands below the figure: how it differs from what it is compared with, or the subtitle. */
+/** Returns the comparison text of a big number, or its subtitle if there is no baseline. */
 function comparison(
   spec: ChartSpec,
   data: ResultData,
@@ -96,7 +96,7 @@ function comparison(
   if (base !== null)
     return `${difference(spec, value, base)} vs ${measureName(data, e.compare)} ${formatNumber(base, spec.format)}`;
   const whole = unfiltered && unfilteredValue(spec, data, unfiltered);
-  // Where the filters change nothing there is nothing to compare.
+  // Omit the comparison if the filters do not change the value.
   if (whole != null && whole !== value)
     return `${difference(spec, value, whole)} vs all ${formatNumber(whole, spec.format)}`;
   return spec.subtitle ?? '';

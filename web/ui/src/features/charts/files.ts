@@ -16,7 +16,7 @@ const HEIGHT = 540;
 const HEAD = 40;
 const SHARPNESS = 2;
 
-/** A name for a file that every system takes. */
+/** Derives a file name that is valid on every operating system. */
 export const fileName = (title: string) =>
   title
     .replace(/[^\p{L}\p{N} _-]+/gu, ' ')
@@ -24,7 +24,7 @@ export const fileName = (title: string) =>
     .trim()
     .slice(0, 80) || 'chart';
 
-/** The chart with its title as a picture; always light, because it goes into documents. */
+/** Renders a chart and its title as SVG. Always uses the light theme, because images go into documents. */
 export async function svgOf(chart: ChartSpec, data: ResultData): Promise<string> {
   const { init } = await loadEngine(chart.type);
   const t = tokensOf('light');
@@ -58,16 +58,16 @@ function pngOf(svg: string): Promise<Blob> {
       });
       canvas.getContext('2d')?.drawImage(picture, 0, 0, canvas.width, canvas.height);
       canvas.toBlob(
-        (blob) => (blob ? resolve(blob) : reject(new Error('The picture could not be made.'))),
+        (blob) => (blob ? resolve(blob) : reject(new Error('The image could not be rendered.'))),
         'image/png',
       );
     };
-    picture.onerror = () => reject(new Error('The picture could not be made.'));
+    picture.onerror = () => reject(new Error('The image could not be rendered.'));
     picture.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
   });
 }
 
-/** Saves a file of rows that the server wrote. */
+/** Saves a CSV or Excel file that the server generated. */
 export const saveRows = (type: 'CSV' | 'Excel', chart: ChartSpec, file: Blob) =>
   saveFile(`${fileName(chart.title ?? chart.name)}.${type === 'CSV' ? 'csv' : 'xlsx'}`, file, file.type);
 

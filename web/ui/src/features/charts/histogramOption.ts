@@ -10,7 +10,7 @@ import {
   tooltipStyle,
 } from './option.ts';
 
-/** The distance between neighbouring bins: the smallest step between their starts. */
+/** Returns the bin width: the smallest distance between bin starts. */
 export function binWidth(starts: number[]): number {
   const sorted = [...new Set(starts)].sort((a, b) => a - b);
   let width = Infinity;
@@ -24,13 +24,13 @@ export function shareBeyond(bins: [number, number][], threshold: number): number
   return sum(bins.filter(([start]) => start >= threshold)) / (sum(bins) || 1);
 }
 
-/** Labels along the axis, about. */
+/** The approximate number of axis labels. */
 const LABELS = 8;
 
-/** Narrower than this, there is room for one of the two shares. */
+/** Below this width, only one of the two threshold shares fits. */
 const BOTH_NOTES_WIDTH = 240;
 
-/** Whether a bin starts at a round number; bins that are no numbers are all labelled, where there is room. */
+/** Whether a bin gets a label: it starts at a multiple of `tick`, or is not numeric. */
 const isRound = (start: number | null, tick: number) =>
   start === null || Math.abs(start % tick) < tick * 1e-6;
 
@@ -41,10 +41,10 @@ interface Bin {
   row: number;
 }
 
-/** More bins than this are drawn as they are given. */
+/** Gaps are not filled if that would produce more bins than this. */
 const BINS_MAX = 500;
 
-/** Bins in their order, with an empty one wherever the rows have none: a gap is a fact, too. */
+/** Sorts the bins and fills gaps with empty bins, so that gaps are visible. */
 export function completed(bins: Bin[]): Bin[] {
   if (bins.length === 0 || bins.some((bin) => bin.start === null)) return bins;
   const sorted = [...bins].sort((a, b) => (a.start ?? 0) - (b.start ?? 0));
@@ -61,7 +61,7 @@ export function completed(bins: Bin[]): Bin[] {
   });
 }
 
-/** Histogram: counts by start of bin; bins from the threshold on in the colour of exceptions. */
+/** Builds the option of a histogram. Bins at or above the threshold are highlighted. */
 export function histogramOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);

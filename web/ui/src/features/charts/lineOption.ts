@@ -24,10 +24,10 @@ import {
   tooltipStyle,
 } from './option.ts';
 
-/** Up to so many lines carry their name at the end instead of a legend. */
+/** Up to this many lines are labeled at their ends instead of in a legend. */
 const DIRECT_LABELS_MAX = 4;
 const LABEL_WIDTH = 84;
-/** How ECharts writes a tick by what it begins. */
+/** ECharts tick formats, by the time unit that the tick starts. */
 const TIME_LABELS = {
   year: '{MMM} {yyyy}',
   month: '{MMM}',
@@ -36,20 +36,20 @@ const TIME_LABELS = {
   minute: '{HH}:{mm}',
   second: '{HH}:{mm}:{ss}',
 };
-/** Within weeks, the first of a month is a day as the others. */
+/** On a range of a few weeks, the first of a month is labeled like any other day. */
 const DAY_LABELS = { ...TIME_LABELS, year: '{d} {MMM} {yyyy}', month: '{d} {MMM}' };
 const WEEKS = 60;
 const NARROW = 420;
 
 interface Point {
   value: [number, number | null];
-  /** Absent where a stack needs a point that no row gives. */
+  /** Undefined for a point that only fills a gap in a stack. */
   row?: number;
-  /** What the row says; a stack draws nothing as zero. */
+  /** The value in the row. A stack renders null as zero. */
   amount?: number | null;
 }
 
-/** The points of a series in the order of the axis, whatever the order of its rows. */
+/** Returns the points of a series, sorted along the axis. */
 function pointsOf(data: ResultData, s: Series, axis: LineAxis): Point[] {
   return s.rows
     .map((row) => {
@@ -62,7 +62,7 @@ function pointsOf(data: ResultData, s: Series, axis: LineAxis): Point[] {
     .map(({ at, amount, row }) => ({ value: [at, amount], row, amount }));
 }
 
-/** A point for every place of the axis, because series are added up by their place in the list. */
+/** Returns a point for every axis value, because ECharts stacks series by index. */
 function stackedPoints(data: ResultData, s: Series, axis: LineAxis): Point[] {
   const own = new Map(pointsOf(data, s, axis).map((point) => [point.value[0], point]));
   const measured = axis.scale === 'time' ? toTime : toNumber;
@@ -73,12 +73,13 @@ function stackedPoints(data: ResultData, s: Series, axis: LineAxis): Point[] {
   });
 }
 
-/** TimeSeries, Line and Area. */
+/** Builds the option of a TimeSeries, Line or Area chart. */
 export function lineOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width } = input;
   const e = encoded(spec, data);
   const shown = seriesOf(data, e);
-  // Several measures over time: the first is the raw reading, drawn as faint bars, the others the lines through it.
+  // In a time series with several measures, the first (the raw values) is rendered as faint bars, the rest as
+  // lines.
   const bars = spec.type === 'TimeSeries' && e.series < 0 && shown.length > 1;
   const lineCount = shown.length - (bars ? 1 : 0);
   const labels = width > NARROW && lineCount > 1 && lineCount <= DIRECT_LABELS_MAX;
@@ -154,7 +155,7 @@ export function lineOption(input: ChartInput): Option {
         input,
         shown.map((s) => s.y),
       ),
-      // A line may start where its numbers do; bars and areas start at zero.
+      // The axis of a line chart fits its values; bars and areas start at zero.
       scale: spec.type === 'Line',
     },
     series: [...ghost, ...lines] as Option['series'],
@@ -162,10 +163,10 @@ export function lineOption(input: ChartInput): Option {
 }
 
 const DAY = 86_400_000;
-/** No tick closer than the column's own times are. */
+/** The minimum tick interval by grain, so that ticks are not finer than the data. */
 const TICK_MIN = { year: 365 * DAY, month: 28 * DAY, day: DAY, minute: 60_000, second: 1000 };
 
-/** The axis from left to right. */
+/** Builds the x axis. */
 function along({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars: boolean) {
   const style = { ...axisStyle(t), splitLine: { show: false } };
   const { axisLabel } = axisStyle(t);
@@ -194,7 +195,7 @@ function along({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars
   };
 }
 
-/** Marks and names the highest point of a single series. */
+/** Marks and labels the maximum of a single series. */
 function highest({ spec, data, tokens: t }: ChartInput, s: Series, axis: LineAxis) {
   const e = encoded(spec, data);
   let best: unknown[] | undefined;
@@ -206,7 +207,7 @@ function highest({ spec, data, tokens: t }: ChartInput, s: Series, axis: LineAxi
   const x = axis.position(data, best);
   const key = keyOf(data, best, e.x);
   const share = axis.places.findIndex((place) => place.key === key) / axis.places.length;
-  // Over a line there is room above its highest point, but not at the edges of the chart.
+  // Put the label above the point, except near the edges of the chart.
   const above = share > 0.12 && share < 0.88 && spec.type !== 'TimeSeries';
   return {
     symbol: 'circle',
@@ -226,7 +227,7 @@ function highest({ spec, data, tokens: t }: ChartInput, s: Series, axis: LineAxi
   };
 }
 
-/** What the chart compares with, as a dashed line. */
+/** Builds the dashed line of the `compare` column. */
 function compareLine({ spec, data, tokens: t }: ChartInput, axis: LineAxis) {
   const e = encoded(spec, data);
   if (e.compare < 0) return [];
@@ -247,7 +248,7 @@ const dashed = (name: string, points: Point[], t: ChartInput['tokens']) => ({
   labelLayout: { moveOverlap: 'shiftY' },
 });
 
-/** The unfiltered series behind the filtered one, dashed and grey. Only where one line stands for the chart. */
+/** Builds the dashed gray line of the unfiltered series. Only for charts with a single line. */
 function ghostLine({ spec, unfiltered, tokens: t }: ChartInput, axis: LineAxis, bars: boolean) {
   // A partial line would be a false comparison.
   if (!unfiltered || unfiltered.truncated || spec.limit != null) return [];

@@ -6,7 +6,7 @@ import { pointMapOption, regionMapOption } from './mapOptions.ts';
 import { planPointMap, planRegionMap } from './mapPlans.ts';
 import { PLANNERS } from './planSteps.ts';
 
-// With the outlines of all countries: loaded only by pages that show a map.
+// This chunk includes all country outlines, so only pages with a map load it.
 use([GeoComponent, MapChart]);
 addBuilders({ PointMap: pointMapOption, RegionMap: regionMapOption });
 Object.assign(PLANNERS, { PointMap: planPointMap, RegionMap: planRegionMap });

@@ -15,15 +15,15 @@ import { outlinesFor, viewOf } from './mapView.ts';
 import { baseOption, type ChartInput, legendOption, type Option, tip, tooltipStyle } from './option.ts';
 import { legendOfPieces, pieces, pointSizes } from './otherOptions.ts';
 
-/** Below the map, where the legend is. */
+/** The height reserved for the legend below the map. */
 const LEGEND_PX = 30;
 
 const registered = new Set<string>();
 
-/** The part of the world that shows `places`, laid out above a legend when there is one. */
-function mapOf({ tokens: t, width, height }: ChartInput, places: Box | null, legend: boolean) {
+/** Builds the map viewport that contains `bounds`, leaving room for an optional legend. */
+function mapOf({ tokens: t, width, height }: ChartInput, bounds: Box | null, legend: boolean) {
   const bottom = legend ? LEGEND_PX : 0;
-  const view = viewOf(places, width, height - bottom);
+  const view = viewOf(bounds, width, height - bottom);
   const outlines = outlinesFor(view);
   if (!registered.has(outlines.name)) {
     registerMap(outlines.name, outlines.load() as Parameters<typeof registerMap>[1]);
@@ -48,7 +48,7 @@ function mapOf({ tokens: t, width, height }: ChartInput, places: Box | null, leg
   };
 }
 
-/** RegionMap: countries coloured by a number. */
+/** Builds the option of a RegionMap: countries colored by a value. */
 export function regionMapOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width } = input;
   const e = encoded(spec, data);
@@ -61,7 +61,7 @@ export function regionMapOption(input: ChartInput): Option {
     if (name !== undefined && value !== null) found.set(name, { name, value, row: i, itemStyle });
   });
   const items = [...found.values()];
-  // Of each the mainland, or islands overseas would make every map one of the world.
+  // Fit only each country's largest polygon; overseas islands would zoom every map out to the world.
   const lands = countries.filter(({ key }) => found.has(key)).flatMap(({ lands }) => lands.slice(0, 1));
   const corners = lands.flatMap(({ box }) => [
     [box.west, box.south],
@@ -77,12 +77,12 @@ export function regionMapOption(input: ChartInput): Option {
         const name = countries.find(({ key }) => key === p.name)?.name ?? p.name;
         return row
           ? tip(name, [`${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`])
-          : tip(name, ['no row']);
+          : tip(name, ['no data']);
       },
     },
     visualMap: legendOfPieces(
       t,
-      // The lightest step cannot be told from land without a row.
+      // Skip the lightest color, which looks like a country without data.
       values.length > 0
         ? pieces(values, t.seq.slice(1), (v) => formatted(spec, v, true), width < LEGEND_WIDTH)
         : [],
@@ -98,13 +98,13 @@ export function regionMapOption(input: ChartInput): Option {
   };
 }
 
-/** More points than these have their names only when they are pointed at. */
+/** With more points than this, labels appear only in tooltips. */
 const LABELS_MAX = 100;
 
-/** Below this width only the ends of a legend are named. */
+/** Below this width, only the ends of the legend are labeled. */
 const LEGEND_WIDTH = 340;
 
-/** PointMap: a point at each longitude and latitude, sized and coloured by more columns. */
+/** Builds the option of a PointMap: points at coordinates, with optional size and color columns. */
 export function pointMapOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width } = input;
   const e = encoded(spec, data);
@@ -145,7 +145,7 @@ export function pointMapOption(input: ChartInput): Option {
     ...(numbers.length > 0 && {
       visualMap: legendOfPieces(
         t,
-        // The lightest steps cannot be seen on the land.
+        // Skip the lightest colors, which are invisible against the land.
         pieces(numbers, t.seq.slice(2), (v) => formatted(spec, v, true), width < LEGEND_WIDTH),
       ),
     }),

@@ -1,22 +1,22 @@
 import type { Position } from 'geojson';
 import { type Box, type Country, countriesOfTheWorld, type Land } from './countries.ts';
 
-/** Room around what is shown, as a part of it, and at least so many degrees. */
+/** The margin around the data, as a fraction of its extent, and its minimum in degrees. */
 const MARGIN = 0.08;
 const MARGIN_MIN = 1;
-/** Towards the poles a degree of longitude gets short; a map of the whole world is not squeezed as much. */
+/** Bounds on the length of a degree of longitude relative to a degree of latitude. */
 const SHORTEST = 0.3;
 const LONGEST = 0.85;
 
 export const WORLD: Box = { west: -168, south: -56, east: 190, north: 78 };
 
-/** What a card of that size shows, so that all places are on it and no outline is distorted. */
+/** Returns the viewport of the given pixel size that contains `bounds` without distortion. */
 export function viewOf(places: Box | null, width: number, height: number): Box {
   const { west, south, east, north } = places ?? WORLD;
   const room = Math.max(MARGIN_MIN, MARGIN * Math.max(east - west, north - south));
   const [x, y] = [(west + east) / 2, (south + north) / 2];
   const short = Math.min(LONGEST, Math.max(SHORTEST, Math.cos((y * Math.PI) / 180)));
-  // Degrees of latitude for each pixel.
+  // Degrees of latitude per pixel.
   const scale = Math.max(
     ((east - west + 2 * room) * short) / Math.max(width, 1),
     (north - south + 2 * room) / Math.max(height, 1),
@@ -25,13 +25,13 @@ export function viewOf(places: Box | null, width: number, height: number): Box {
   return { west: x - halfWidth, east: x + halfWidth, south: y - halfHeight, north: y + halfHeight };
 }
 
-/** Views wider than this are drawn with fewer points and without specks: nobody could see them. */
+/** Views wider than this use simplified outlines and omit islands that are too small to see. */
 const FINE_DEGREES = 50;
 const COARSE_STEP = 0.25;
-/** Fine outlines are kept for pieces of the world, of which a view needs one. */
+/** Detailed outlines are registered per tile of this size in degrees; a view needs only one tile. */
 const PIECE = 30;
 
-/** A ring with a point for each step at most. */
+/** Simplifies a ring to at most one point per `step` degrees. */
 export function thinned(ring: Position[], step: number): Position[] {
   const kept = ring.slice(0, 1);
   for (const point of ring.slice(1, -1)) {
@@ -39,7 +39,7 @@ export function thinned(ring: Position[], step: number): Position[] {
     if (Math.abs((point[0] ?? 0) - x) + Math.abs((point[1] ?? 0) - y) >= step) kept.push(point);
   }
   kept.push(...ring.slice(-1));
-  // Fewer points are no area.
+  // A closed ring needs at least four points.
   return kept.length < 4 ? ring : kept;
 }
 
@@ -60,9 +60,9 @@ const within =
       )
       .map(({ rings }) => rings);
 
-/** Outlines as ECharts takes them; each region is named by the key of its country. */
+/** GeoJSON outlines for ECharts. Each region is named by its country key. */
 export interface Outlines {
-  /** The same for the same outlines. */
+  /** Identifies the outlines, so that they are registered only once. */
   name: string;
   load: () => object;
 }

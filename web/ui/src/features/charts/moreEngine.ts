@@ -4,7 +4,7 @@ import { use } from 'echarts/core';
 import { addBuilders } from './build.ts';
 import { boxOption, calendarOption, funnelOption, sankeyOption, treemapOption } from './moreOptions.ts';
 
-// What few dashboards have: loaded by those only.
+// Less common chart types, loaded only by pages that use them.
 use([BoxplotChart, CalendarComponent, FunnelChart, SankeyChart, TreemapChart]);
 addBuilders({
   BoxPlot: boxOption,

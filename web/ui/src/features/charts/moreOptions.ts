@@ -19,7 +19,7 @@ const NARROW = 340;
 
 const cursor = ({ spec }: ChartInput) => (spec.crossFilter ? 'pointer' : 'default');
 
-/** Names and values of the rows, the largest first, with the row that each comes from. */
+/** Returns the name, value and row index of each row, largest value first. */
 function items(input: ChartInput) {
   const { spec, data } = input;
   const e = encoded(spec, data);
@@ -29,7 +29,7 @@ function items(input: ChartInput) {
     .sort((a, b) => b.value - a.value);
 }
 
-/** Calendar: a square for each day, a strip for each year. */
+/** Builds the option of a Calendar: a square per day and a strip per year. */
 export function calendarOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width, height } = input;
   const e = encoded(spec, data);
@@ -81,9 +81,9 @@ export function calendarOption(input: ChartInput): Option {
   };
 }
 
-const PARTS = ['Lowest', 'First quartile', 'Median', 'Third quartile', 'Highest'];
+const PARTS = ['Minimum', 'First quartile', 'Median', 'Third quartile', 'Maximum'];
 
-/** BoxPlot: five figures for each category. */
+/** Builds the option of a BoxPlot: a five-number summary per category. */
 export function boxOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
@@ -128,10 +128,10 @@ export function boxOption(input: ChartInput): Option {
   };
 }
 
-/** Share of the first step below which a name does not fit into its step. */
+/** Below this fraction of the first step, a label does not fit inside its step. */
 const NARROW_STEP = 0.35;
 
-/** Funnel: steps by how many are left, each with its share of the first. */
+/** Builds the option of a Funnel: steps sorted by value, each with its share of the first. */
 export function funnelOption(input: ChartInput): Option {
   const { spec, tokens: t } = input;
   const steps = items(input);
@@ -161,7 +161,7 @@ export function funnelOption(input: ChartInput): Option {
         data: steps.map((step, i) => {
           const color = t.seq[Math.max(1, t.seq.length - 2 - i)];
           const opacity = isFaded(input, input.data.rows[step.row] ?? []) ? 0.35 : 1;
-          // A narrow step has its name beside it.
+          // A narrow step is labeled on the outside.
           const label =
             step.value / first > NARROW_STEP
               ? { color: inkOn(color) }
@@ -173,7 +173,7 @@ export function funnelOption(input: ChartInput): Option {
   };
 }
 
-/** Treemap: areas as large as their value, in groups when there is a series column. */
+/** Builds the option of a Treemap: areas proportional to their values, grouped by an optional series. */
 export function treemapOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
@@ -218,7 +218,7 @@ export function treemapOption(input: ChartInput): Option {
   };
 }
 
-/** Whether somebody who follows the links can come back to where they were. */
+/** Whether the links contain a cycle. */
 export function hasCycle(links: { source: string; target: string }[]): boolean {
   const next = new Map<string, string[]>();
   for (const { source, target } of links) next.set(source, [...(next.get(source) ?? []), target]);
@@ -236,7 +236,10 @@ export function hasCycle(links: { source: string; target: string }[]): boolean {
   return [...next.keys()].some(visit);
 }
 
-/** Sankey: streams from x to the first y. Where they lead back, both sides have nodes of their own. */
+/**
+ * Builds the option of a Sankey: flows from `x` to the first `y`. ECharts rejects cycles, so cyclic data gets
+ * separate source and target nodes.
+ */
 export function sankeyOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);

@@ -3,7 +3,7 @@ import type { ChartSpec, FilterChoice } from '../../api/types.ts';
 import type { Tokens } from '../../ui/theme.ts';
 import { formatted, numberAt, type ResultData } from './data.ts';
 
-/** Everything that decides how a chart looks. */
+/** The inputs of a chart's option builder. */
 export interface ChartInput {
   spec: ChartSpec;
   data: ResultData;
@@ -11,13 +11,13 @@ export interface ChartInput {
   dark: boolean;
   width: number;
   height: number;
-  /** What the cross-filter is set to; absent when it is not. */
+  /** The current value of the cross-filter; undefined if it is not set. */
   selected?: FilterChoice | undefined;
-  /** The same chart without the page's filters, for the ghost line. */
+  /** The chart's data without the dashboard filters, for the comparison line. */
   unfiltered?: ResultData | undefined;
 }
 
-/** A data item of ECharts that remembers its row, so that a click knows what it hit. */
+/** An ECharts data item with its row index, so that a click can be mapped to the row. */
 export interface Mark {
   value: unknown;
   row: number;
@@ -44,7 +44,7 @@ export const tooltipStyle = (t: Tokens) => ({
   transitionDuration: 0,
 });
 
-/** What all charts have. No animation: numbers should stand still. */
+/** Options shared by all charts. Animation is off so that values are readable at once. */
 export const baseOption = (t: Tokens) => ({
   animation: false,
   useUTC: true,
@@ -59,14 +59,16 @@ const ENTITIES: Record<string, string> = {
   '"': '&quot;',
   "'": '&#39;',
 };
-/** Text for a tooltip, which ECharts sets as HTML. */
+/** Escapes text for tooltips, which ECharts renders as HTML. */
 export const escapeHtml = (text: string) => text.replace(/[&<>"']/g, (c) => ENTITIES[c] ?? c);
 
-/** A tooltip: a bold head and lines. */
+/** Builds the HTML of a tooltip: a bold title followed by lines. */
 export const tip = (head: string, lines: string[]) =>
   `<b>${escapeHtml(head)}</b>${lines.map((line) => `<br>${escapeHtml(line)}`).join('')}`;
 
-/** Round steps for at most `count` pieces between two numbers: 1, 2, 2.5 or 5 times a power of ten. */
+/**
+ * Returns a round step (1, 2, 2.5 or 5 times a power of ten) that splits a range into at most `count` parts.
+ */
 export function niceStep(min: number, max: number, count: number): number {
   const rough = (max - min || Math.abs(max) || 1) / count;
   const power = 10 ** Math.floor(Math.log10(rough));
@@ -74,7 +76,9 @@ export function niceStep(min: number, max: number, count: number): number {
   return factor * power;
 }
 
-/** The axis of the measures `ys`: whole steps for whole numbers, fifths for shares of a whole. */
+/**
+ * Builds the value axis of the columns `ys`, with integer ticks for integers and five ticks for percentages.
+ */
 export function measureAxis({ spec, data, tokens: t }: ChartInput, ys: number[]) {
   const share = spec.format?.kind === 'Percent';
   const whole =
@@ -91,20 +95,20 @@ export function measureAxis({ spec, data, tokens: t }: ChartInput, ys: number[])
     axisLine: { show: false },
     splitNumber: share ? 5 : 4,
     ...(whole && { minInterval: 1 }),
-    // A share has no room above 100 %; null leaves the end to the numbers.
+    // End a percentage axis at 100%. Null lets ECharts choose the maximum.
     ...(share && { max: ({ max }: { max: number }) => (max > 0.8 && max <= 1 + 1e-9 ? 1 : null) }),
     axisLabel: { ...axisStyle(t).axisLabel, formatter: (v: number) => formatted(spec, v, true) },
   };
 }
 
-/** Black or white, whichever can be read on a colour (`#rrggbb`). */
+/** Returns the text color, dark or white, that is readable on a background (`#rrggbb`). */
 export function inkOn(colour: string | undefined): string {
   const [r = 0, g = 0, b = 0] =
     (colour ?? '').match(/[\da-f]{2}/gi)?.map((part) => Number.parseInt(part, 16)) ?? [];
   return r * 0.299 + g * 0.587 + b * 0.114 > 150 ? '#171b22' : '#ffffff';
 }
 
-/** Dot and name for as many groups as there are; beside four or fewer lines the names stand at their ends. */
+/** A scrollable legend below the chart. */
 export const legendOption = (t: Tokens) => ({
   type: 'scroll',
   bottom: 4,

@@ -27,12 +27,12 @@ import {
 } from './option.ts';
 
 const PIECES = 6;
-/** ECharts makes a name of its own for a piece that has none. */
+/** A blank label. ECharts generates its own label for a piece with an empty one. */
 const UNNAMED = '\u00a0';
-/** Room that one piece of the legend takes. */
+/** The width of one legend entry. */
 const PIECE_PX = 56;
 
-/** Steps of colour over the values, with the words of a legend; where there is little room, only at its ends. */
+/** Splits the value range into labeled color steps. If `brief`, only the first and last are labeled. */
 export function pieces(values: number[], colours: string[], write: (value: number) => string, brief = false) {
   const min = values.reduce((a, b) => Math.min(a, b), Infinity);
   const max = values.reduce((a, b) => Math.max(a, b), -Infinity);
@@ -53,7 +53,7 @@ export function pieces(values: number[], colours: string[], write: (value: numbe
   });
 }
 
-/** The legend of steps of colour, below a chart. */
+/** Builds the legend of a stepped color scale, below the chart. */
 export const legendOfPieces = (t: Tokens, steps: ReturnType<typeof pieces>) => ({
   type: 'piecewise',
   pieces: steps,
@@ -68,7 +68,7 @@ export const legendOfPieces = (t: Tokens, steps: ReturnType<typeof pieces>) => (
   textStyle: { color: t['text-3'], fontSize: 11 },
 });
 
-/** HeatMap: two categories and a number in steps of colour. */
+/** Builds the option of a HeatMap: two categories and a value on a stepped color scale. */
 export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Option {
   const e = encoded(spec, data);
   const y = e.y[0] ?? 0;
@@ -131,7 +131,7 @@ export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Opt
 const POINT_MIN = 5;
 const POINT_MAX = 28;
 
-/** How large the point of a row is: its area grows with the column `at`. */
+/** Returns a function that sizes a row's point so that its area grows with the column `at`. */
 export function pointSizes(data: ResultData, at: number): (row: unknown[]) => number {
   const largest = data.rows.reduce((most, row) => Math.max(most, numberAt(row, at) ?? 0), 1e-12);
   return (row) =>
@@ -140,7 +140,7 @@ export function pointSizes(data: ResultData, at: number): (row: unknown[]) => nu
       : POINT_MIN + Math.sqrt(Math.max(0, numberAt(row, at) ?? 0) / largest) * (POINT_MAX - POINT_MIN);
 }
 
-/** Scatter: points by two numbers, sized and coloured by two more columns. */
+/** Builds the option of a Scatter: points by two numbers, with optional size and color columns. */
 export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
   const e = encoded(spec, data);
   const y = e.y[0] ?? -1;
@@ -188,7 +188,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
     xAxis: {
       ...axis(e.x),
       type: time ? 'time' : 'value',
-      // Times have labels of their own.
+      // A time axis uses the default time labels.
       ...(time && { axisLabel: axisStyle(t).axisLabel }),
       nameLocation: 'middle',
       nameGap: 24,
@@ -223,7 +223,7 @@ function slices(data: ResultData, x: number, y: number) {
     .sort((a, b) => Number(a.row < 0) - Number(b.row < 0) || b.value - a.value);
 }
 
-/** Pie: a ring with names and shares beside it. */
+/** Builds the option of a Pie: a ring labeled with names and shares. */
 export function pieOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
@@ -244,7 +244,7 @@ export function pieOption(input: ChartInput): Option {
     series: [
       {
         type: 'pie',
-        // Nothing has no shares.
+        // Render no slices if the total is zero.
         stillShowZeroSum: false,
         showEmptyCircle: false,
         radius: ['42%', '70%'],

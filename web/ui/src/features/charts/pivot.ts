@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { keyOf, placesOf } from './axis.ts';
 import { columnAt, encoded, measureName, measureText, type ResultData } from './data.ts';
 
-/** The strings of a pivot table, in their positions. */
+/** The formatted headers and cells of a pivot table. */
 export interface Pivot {
   /** Titles of the row headers. */
   corners: string[];
@@ -10,13 +10,13 @@ export interface Pivot {
   rows: { key: string; labels: string[]; cells: string[] }[];
 }
 
-/** The columns whose values name a row. */
+/** Returns the indexes of the columns that form the row headers. */
 export function pivotHeaders(spec: ChartSpec, data: ResultData): number[] {
   const { y } = encoded(spec, data);
   return y.length > 0 ? y : [0];
 }
 
-/** `value`, then `values`. */
+/** Returns the indexes of the measure columns: `value`, then `values`. */
 export function pivotMeasures(spec: ChartSpec, data: ResultData): number[] {
   const more = (spec.encoding?.values ?? []).map((name) => columnAt(data, name)).filter((at) => at >= 0);
   return [...new Set([encoded(spec, data).value, ...more])];
@@ -41,7 +41,7 @@ export function pivotRows(spec: ChartSpec, data: ResultData) {
   );
 }
 
-/** A row for each combination of `y`, a column for each value of `x` and measure. Needs planned rows. */
+/** Builds a row per combination of `y`, and a column per value of `x` and measure. Expects planned rows. */
 export function pivot(spec: ChartSpec, data: ResultData): Pivot {
   const { x } = encoded(spec, data);
   const measures = pivotMeasures(spec, data);

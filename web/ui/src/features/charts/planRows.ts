@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
 import { type Encoded, encoded, measureName, numberAt, type ResultData } from './data.ts';
 
-/** A row on its way to the renderer. */
+/** A row of a chart plan. */
 export interface PlanRow {
   cells: unknown[];
   /** Index in the query result; -1 for a row that stands for several values, such as Other. */

@@ -39,7 +39,7 @@ const DAY_MILLIS = 86_400_000;
 
 const firstY = ({ e }: Draft) => e.y[0] ?? -1;
 
-/** Bars and lines: one mark for each position and series, and at most one series for each colour. */
+/** Plans bars and lines: one mark per position and series, and no more series than colors. */
 function planSeries(draft: Draft, position: KeyOf): number[] {
   const { spec, e } = draft;
   const measures = e.series >= 0 ? e.y.slice(0, 1) : e.y;
@@ -68,7 +68,7 @@ function setMeasures(draft: Draft, measures: number[]) {
   draft.spec = { ...draft.spec, encoding: { ...draft.spec.encoding, y } };
 }
 
-/** A stack keeps its height when the series without a colour become one. */
+/** Sums the series beyond the palette into Other, which preserves the height of the stack. */
 function sumSmallSeries(draft: Draft, mark: KeyOf) {
   const y = firstY(draft);
   const renamed = renameToOther(draft, draft.e.series, y, GROUPS_MAX);
@@ -204,7 +204,7 @@ function planBoxes(draft: Draft): number[] {
   return measures;
 }
 
-/** Points are never added up: the series without a colour share one. */
+/** Plans points. Series beyond the palette share the color of Other; points are never summed. */
 export function planPoints(draft: Draft, colouredBySeries: boolean) {
   const { series, size } = draft.e;
   const renamed = colouredBySeries && renameToOther(draft, series, firstY(draft), GROUPS_MAX);
@@ -226,7 +226,7 @@ function planScatter(draft: Draft): number[] {
   return [x, firstY(draft), size];
 }
 
-/** By chart type. The planners of maps are added with their outlines, by `mapEngine.ts`. */
+/** The planner of each chart type. `mapEngine.ts` adds the map planners when it loads. */
 export const PLANNERS: Partial<Record<ChartSpec['type'], Planner>> = {
   BigNumber: (draft) => [draft.e.value, firstY(draft)],
   TimeSeries: planLines,

@@ -3,7 +3,7 @@ import type { TableColumn } from '../../ui/DataTable.tsx';
 import { typeKind } from '../../ui/format.ts';
 import { columnAt, encoded, type ResultData } from './data.ts';
 
-/** The columns of a Table chart as it lists them, or all of them. */
+/** Returns the columns that a Table chart lists, or all columns if it lists none or `all` is set. */
 export function tableColumns(spec: ChartSpec, data: ResultData, all = false): TableColumn[] {
   const listed = all ? [] : (spec.columns ?? []);
   if (listed.length > 0) {

@@ -8,7 +8,7 @@ import { useAddToDashboard, useDashboards } from '../builder/save.ts';
 import { useSession } from '../session/session.ts';
 import type { RunResult } from './runs.ts';
 
-/** Further ones are found in "Make a chart". */
+/** The number of dashboards listed. "Create chart" offers all of them. */
 const SHOWN = 8;
 
 /** The chart that suits a result best. */
@@ -20,11 +20,11 @@ function chartOf(result: RunResult, title: string): ChartSpec {
 interface AddToDashboardProps {
   result: RunResult;
   title: string;
-  /** The chart that is on the screen, when there is one. */
+  /** The chart currently displayed, if any. */
   drawn: ChartSpec | null;
 }
 
-/** Dashboards to choose from; a click puts the chart of the result onto one. */
+/** Lists dashboards; a click adds a chart of the result to that dashboard. */
 export function AddToDashboard({ result, title, drawn }: AddToDashboardProps) {
   const dashboards = useDashboards();
   const session = useSession();
@@ -47,7 +47,7 @@ export function AddToDashboard({ result, title, drawn }: AddToDashboardProps) {
     .slice(0, SHOWN);
   return (
     <div className="target-list">
-      <p className="sm mut">Put the chart of this result onto</p>
+      <p className="sm mut">Add a chart of this result to</p>
       {own.map((dashboard) => (
         <button
           key={dashboard.slug}
@@ -63,7 +63,7 @@ export function AddToDashboard({ result, title, drawn }: AddToDashboardProps) {
         disabled={put.isPending}
         onClick={() => put.mutate({ title: chart.title || title })}
       >
-        A new dashboard
+        New dashboard
       </button>
       {put.error && <ErrorNote error={put.error} />}
     </div>

@@ -21,24 +21,24 @@ const HISTORY_MAX = 100;
 
 interface ConsolePageProps {
   tab?: string | undefined;
-  /** A saved query that the address names. */
+  /** The ID of the saved query in the URL. */
   saved?: string | undefined;
 }
 
-/** The SQL console, with the tabs of whoever is signed in. */
+/** The SQL console with the tabs of the current user. */
 export function ConsolePage(place: ConsolePageProps) {
   const session = useSession();
   if (!session.data) return <Loading />;
   return <Console key={session.data.principal} person={session.data.principal} {...place} />;
 }
 
-/** The tab of a saved query, or a new one. */
+/** Selects the tab of a saved query, opening a new tab if necessary. */
 const openSaved = (state: TabsState, query: SavedQuery): TabsState => {
   const tab = state.tabs.find((one) => one.savedQuery === query.id);
   return tab ? { ...state, last: tab.id } : addTab(state, query.sql, query);
 };
 
-/** Schema, tabs, editor, results beside their profile. */
+/** The console layout: schema tree, tabs, editor and results. */
 function Console({ person, tab: id, saved }: ConsolePageProps & { person: string }) {
   const { state, tab, ready, change, go, close } = useTabs(person, saved ? undefined : (id ?? ''));
   const [dialog, setDialog] = useState<'history' | 'saved' | null>(null);
@@ -48,7 +48,7 @@ function Console({ person, tab: id, saved }: ConsolePageProps & { person: string
     enabled: saved !== undefined,
     gcTime: 0,
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: opened once, when it is there.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: open the saved query once, when it has loaded.
   useEffect(() => {
     if (ready && named.data) go((old) => openSaved(old, named.data));
   }, [ready, named.data]);
@@ -150,7 +150,7 @@ interface TabBarProps {
 
 function TabBar({ state, current, onOpen, onClose, onNew }: TabBarProps) {
   const bar = useRef<HTMLElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another tab may stand where it is not seen.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the current tab changes.
   useEffect(() => {
     bar.current?.querySelector('.on')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [current]);

@@ -10,22 +10,22 @@ export interface EditorHandle {
 }
 
 interface EditorProps extends EditorCalls {
-  /** The text at first; from then on the editor owns it. */
+  /** The initial text. Later changes to this prop are ignored. */
   initial: string;
   catalog: Catalog | undefined;
-  /** Underlined where it is. */
+  /** An error to underline at its position. */
   error: ErrorDetail | null;
   handle: React.RefObject<EditorHandle | null>;
 }
 
-/** The SQL editor. Remount it, by key, to show another tab. */
+/** The SQL editor. Change its key to show another tab. */
 export function Editor({ initial, catalog, error, handle, ...calls }: EditorProps) {
   const box = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const current = useRef(calls);
   current.current = calls;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: made once; later values go in by the effects below.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: created once; the effects below apply updates.
   useEffect(() => {
     if (!box.current) return;
     const made = createEditor(box.current, initial, catalog, {

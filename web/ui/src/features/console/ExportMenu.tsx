@@ -7,7 +7,7 @@ import { selectedCluster } from './cluster.ts';
 import { delimited, download, everyRow } from './export.ts';
 import type { RunResult } from './runs.ts';
 
-/** More than this a worker writes: the browser would have to hold all of it. */
+/** Larger results are exported by a worker, because the browser would have to hold all rows in memory. */
 const ROWS_HERE_MAX = 50_000;
 
 const FORMATS: { label: string; format: ExportFormat }[] = [
@@ -33,12 +33,12 @@ export function ExportMenu({ result }: { result: RunResult }) {
     <>
       {saving.isPending && (
         <span className="tag" role="status">
-          writing the file
+          exporting
         </span>
       )}
       {saving.error && (
         <span className="tag bad ell" role="alert" title={saving.error.message}>
-          no file: {saving.error.message}
+          export failed: {saving.error.message}
         </span>
       )}
       <Menu

@@ -6,10 +6,10 @@ import { dateTime, duration } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { StateTag } from '../queries/StateTag.tsx';
 
-/** Asked for to find `max` statements that differ; dashboards run many in between. */
+/** The number of queries to fetch. It exceeds `max` because duplicates and dashboard queries are removed. */
 const ASKED = 200;
 
-/** The newest of each statement that a person wrote. */
+/** Returns the latest run of each distinct statement that a user wrote. */
 export function recentStatements(queries: QueryStatus[], max: number): QueryStatus[] {
   const seen = new Set<string>();
   return queries
@@ -23,13 +23,13 @@ interface HistoryListProps {
   onChoose: (sql: string) => void;
 }
 
-/** Statements that ran before; a click takes one. */
+/** Lists recent statements; a click selects one. */
 export function HistoryList({ max, onChoose }: HistoryListProps) {
   const queries = useQuery({ queryKey: ['queries', ASKED], queryFn: () => listQueries(ASKED), staleTime: 0 });
   if (queries.error) return <ErrorNote error={queries.error} />;
   if (!queries.data) return <Loading lines={3} />;
   const recent = recentStatements(queries.data, max);
-  if (recent.length === 0) return <p className="note mut">No query has run yet.</p>;
+  if (recent.length === 0) return <p className="note mut">No queries have run yet.</p>;
   return (
     <ul className="history">
       {recent.map((query) => (

@@ -11,11 +11,11 @@ const TYPES: ChartType[] = ['TimeSeries', 'Line', 'Area', 'Bar', 'Histogram', 'S
 const POINTS_MAX = 5000;
 const PICTURES = ['PNG', 'SVG'] as const;
 
-/** Loaded when somebody asks for a picture. */
+/** Saves the chart as an image. The export code is loaded on first use. */
 const save = async (type: (typeof PICTURES)[number], chart: ChartSpec, data: ResultData) =>
   (await import('../charts/files.ts')).saveChart(type, chart, data);
 
-/** A first guess: time makes a line, words make bars, two numbers make points. */
+/** Suggests a chart: a line for a time column, bars for a category, a scatter plot for two numbers. */
 export function guess(columns: ResultColumn[]): { type: ChartType; x: string; y: string } | null {
   const numbers = columns.filter((c) => typeKind(c.type) === 'number');
   const time = columns.find((c) => typeKind(c.type) === 'time');
@@ -38,16 +38,16 @@ const chartOf = ({ type, x, y }: NonNullable<ReturnType<typeof guess>>): ChartSp
 
 interface QuickChartProps {
   result: RunResult;
-  /** Told what is drawn. */
+  /** Called with the chart that is displayed. */
   onDraw: (chart: ChartSpec | null) => void;
 }
 
-/** A picture of the result as it is, with three choices. */
+/** A chart of the current result, with selectors for its type and axes. */
 export function QuickChart({ result, onDraw }: QuickChartProps) {
   const [choice, setChoice] = useState(() => guess(result.columns));
   const spec = useMemo(() => choice && chartOf(choice), [choice]);
   useEffect(() => onDraw(spec), [spec, onDraw]);
-  if (!choice || !spec) return <p className="note mut">A chart needs a column of numbers.</p>;
+  if (!choice || !spec) return <p className="note mut">A chart requires a numeric column.</p>;
   const rows = result.rows.slice(0, POINTS_MAX);
   const cut = result.status.stats.truncated;
   const data = {
@@ -72,8 +72,8 @@ export function QuickChart({ result, onDraw }: QuickChartProps) {
     <div className="quick-chart">
       <div className="row quick-bar">
         {select('Type', choice.type, TYPES, (type) => setChoice({ ...choice, type: type as ChartType }))}
-        {select('Across', choice.x, names, (x) => setChoice({ ...choice, x }))}
-        {select('Up', choice.y, numbers, (y) => setChoice({ ...choice, y }))}
+        {select('X axis', choice.x, names, (x) => setChoice({ ...choice, x }))}
+        {select('Y axis', choice.y, numbers, (y) => setChoice({ ...choice, y }))}
         <Menu
           label="Download the chart"
           button={<Download size={14} aria-hidden="true" />}

@@ -88,7 +88,7 @@ function columnDefs({ columns, rowCount, rows }: RunResult): ColDef[] {
       cellClass: numeric ? 'number' : '',
       headerClass: numeric ? 'ag-right-aligned-header' : '',
       cellClassRules: { null: (p) => p.value === null, blank: (p) => p.value === '' },
-      // The grid fits a column to the rows in sight; a number that is cut further down would be a wrong one.
+      // The grid sizes columns to the visible rows, but a truncated number further down would be misread.
       ...(numeric && { minWidth: widestNumber(rows, at, column.type, format) }),
       maxWidth: 800,
     };
@@ -103,7 +103,9 @@ function cellText(cell: unknown, type: string, format: NumberFormat | null): str
   return text === '' ? EMPTY_TEXT : text;
 }
 
-/** A result of any size: few rows are held and sortable, many are paged from the server as they come into sight. */
+/**
+ * The result grid. Small results are held in memory and sortable; large results are paged from the server.
+ */
 export function ResultGrid({ result }: { result: RunResult }) {
   const columns = useMemo(() => columnDefs(result), [result]);
   const held = result.rowCount <= HELD_ROWS_MAX;

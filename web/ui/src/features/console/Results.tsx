@@ -30,16 +30,16 @@ type TabName = 'rows' | 'chart' | 'profile';
 
 interface ResultsProps {
   run: Run | undefined;
-  /** The text as it is now, to tell whether the result is of it. */
+  /** The current editor text, to detect whether it was edited after the run. */
   sql: string;
-  /** What the query is called. */
+  /** The name of the query. */
   title: string;
   wide: boolean;
   onCancel: () => void;
   onChoose: (sql: string) => void;
 }
 
-/** What came of the last run: progress, rows, chart, profile, or why not. */
+/** Shows the latest run: its progress, rows, chart and profile, or its error. */
 export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsProps) {
   const [tab, setTab] = useState<TabName>('rows');
   const [drawn, setDrawn] = useState<ChartSpec | null>(null);
@@ -49,7 +49,7 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
   if (!run) {
     return (
       <section className="results" aria-label="Results">
-        <p className="note">Run a statement to see its rows here. Ran lately:</p>
+        <p className="note">Run a statement to see its rows here. Recent statements:</p>
         <HistoryList max={RECENT} onChoose={onChoose} />
       </section>
     );
@@ -85,7 +85,7 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
         {result && result.columns.length > 0 && (
           <>
             <Link className="btn small" href={`/explore?sql=${encodeURIComponent(result.statement)}`}>
-              Make a chart
+              Create chart
             </Link>
             <Popover
               title="Add to a dashboard"
@@ -129,14 +129,14 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
   );
 }
 
-/** A statement that changes something answers in words, an EXPLAIN as text, everything else as a grid. */
+/** Renders a confirmation for a write, plain text for EXPLAIN, and a grid for all other results. */
 function Rows({ result }: { result: RunResult }) {
   if (result.columns.length === 0)
     return <p className="note">Done. {result.status.statementKind} changed the table.</p>;
   const plan = result.status.statementKind?.toUpperCase().startsWith('EXPLAIN') && result.columns.length <= 2;
   if (plan) {
     return (
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
       <section className="code plan scroll" tabIndex={0} aria-label="Plan">
         {result.rows.map((row) => String(row.at(-1) ?? '')).join('\n')}
       </section>
@@ -151,7 +151,7 @@ function ResultFacts({ result, edited, stale }: { result: RunResult; edited: boo
   return (
     <span className="result-facts tn" role="status" data-testid="facts">
       {stale ? (
-        <span className="tag warn">earlier result</span>
+        <span className="tag warn">previous result</span>
       ) : (
         edited && <span className="tag">edited since run</span>
       )}
@@ -159,7 +159,7 @@ function ResultFacts({ result, edited, stale }: { result: RunResult; edited: boo
       <span className="ell">
         <b>{duration(stats.totalMicros / 1000)}</b> · {exact(result.rowCount)}{' '}
         {result.rowCount === 1 ? 'row' : 'rows'}
-        {stats.truncated && ', cut at the limit'}
+        {stats.truncated && ', truncated at the limit'}
         {stats.cacheHit ? ' · cache' : ` · ${bytes(stats.bytesRead)} read`}
         {at.length > 0 && ` · snapshot ${timeOfDay(Math.max(...at))}`}
       </span>
@@ -187,7 +187,7 @@ function ExportButtons({ result }: { result: RunResult }) {
 
 const TICK_MILLIS = 200;
 
-/** Milliseconds since `from`, going on while it is shown. */
+/** Returns the milliseconds since `from`, updated while the component is mounted. */
 function useElapsed(from: number): number {
   const [now, setNow] = useState(Date.now);
   useEffect(() => {
@@ -215,7 +215,7 @@ function Progress({ run, onCancel }: { run: Run; onCancel: () => void }) {
       <div
         className={`prog ${percent < 0 ? 'unknown' : ''}`}
         role="progressbar"
-        aria-label="Progress of the query"
+        aria-label="Query progress"
         aria-valuemin={0}
         aria-valuemax={100}
         aria-valuenow={percent < 0 ? undefined : Math.round(percent)}
@@ -237,7 +237,7 @@ function Failure({ error, stale }: { error: unknown; stale: boolean }) {
   return (
     <div className="failure">
       {cancelled ? <p className="note">The query was cancelled.</p> : <ErrorNote error={error} />}
-      {stale && <p className="note mut">Below is the result of the run before.</p>}
+      {stale && <p className="note mut">The result of the previous run is shown below.</p>}
     </div>
   );
 }

@@ -12,7 +12,7 @@ import '../builder/builder.css';
 export const SAVED_KEY = ['saved-queries'];
 export const useSavedQueries = () => useQuery({ queryKey: SAVED_KEY, queryFn: listSavedQueries });
 
-/** Where others open a saved query. */
+/** Returns the shareable URL of a saved query. */
 export const savedAddress = (id: string) => `${window.location.origin}/sql/saved/${id}`;
 
 interface SaveQueryProps {
@@ -20,7 +20,7 @@ interface SaveQueryProps {
   onSaved: (saved: SavedQuery) => void;
 }
 
-/** Keeps the text of a tab under a name: again where it has one, otherwise after asking for it. */
+/** Saves the text of a tab. Updates its saved query if it has one, and otherwise prompts for a name. */
 export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
   const client = useQueryClient();
   const saved = useSavedQueries().data?.find((query) => query.id === tab.savedQuery);
@@ -121,7 +121,7 @@ function NameForm({ tab, onSaved }: SaveQueryProps) {
       </label>
       <label className="check-line">
         <input type="checkbox" checked={shared} onChange={(event) => setShared(event.target.checked)} />
-        Everybody may find and open it
+        Share with all users
       </label>
       {save.error && <ErrorNote error={save.error} />}
       <button type="submit" className="btn primary" disabled={save.isPending || tab.sql.trim() === ''}>

@@ -16,7 +16,7 @@ interface SavedQueriesProps {
   onClose: () => void;
 }
 
-/** One's own saved queries and those that others share. A click opens one. */
+/** Lists the user's own saved queries and those shared by others. A click opens one. */
 export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
   const [text, setText] = useState('');
   const queries = useSavedQueries();
@@ -45,7 +45,9 @@ export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
       {queries.isPending && <Loading lines={3} />}
       {queries.data && shown.length === 0 && (
         <p className="note mut">
-          {text ? 'No saved query has these words.' : 'Nothing is saved yet. “Save” beside a query keeps it.'}
+          {text
+            ? 'No matching saved queries.'
+            : 'No saved queries yet. Click “Save” in the editor to add one.'}
         </p>
       )}
       <ul className="history saved">
@@ -79,9 +81,7 @@ function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void
           type="button"
           className="btn small"
           aria-pressed={query.shared}
-          title={
-            query.shared ? 'Everybody may find it. Click to keep it to yourself' : 'Let everybody find it'
-          }
+          title={query.shared ? 'Shared with all users. Click to make it private' : 'Share with all users'}
           disabled={share.isPending}
           onClick={() => share.mutate()}
         >

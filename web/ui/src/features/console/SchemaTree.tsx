@@ -19,20 +19,22 @@ import { quoted, tableName } from '../../ui/sql.ts';
 
 const KIND_ICONS = { number: Hash, time: Clock, text: Type, boolean: ToggleLeft, other: Type };
 
-/** One line of the tree. */
+/** One row of the schema tree. */
 export interface TreeNode {
   id: string;
   depth: number;
   label: string;
   detail: string;
   icon: typeof Table;
-  /** Null for a leaf. */
+  /** Whether the node is expanded; null for a leaf. */
   open: boolean | null;
-  /** What a double click or Enter on a leaf puts into the editor. */
+  /** The text that a double click or Enter inserts into the editor. */
   inserts: string;
 }
 
-/** The lines that are seen: what is open, and while searching, what matches and what leads to it. */
+/**
+ * Returns the visible nodes: those under expanded parents or, during a search, the matches and their parents.
+ */
 export function visibleNodes(catalog: Catalog, open: ReadonlySet<string>, search: string): TreeNode[] {
   const wanted = search.trim().toLowerCase();
   const has = (text: string) => text.toLowerCase().includes(wanted);
@@ -96,7 +98,9 @@ interface SchemaTreeProps {
   onInsert: (text: string) => void;
 }
 
-/** Namespaces, tables and columns. Arrows walk and open; Enter or a double click inserts the name. */
+/**
+ * A tree of namespaces, tables and columns. Arrow keys navigate; Enter or a double click inserts the name.
+ */
 export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
   const [search, setSearch] = useState('');
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
@@ -105,7 +109,7 @@ export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
   const current = nodes.find((n) => n.id === at) ?? nodes[0];
 
   const toggle = (node: TreeNode) => {
-    // Namespaces are open until closed, tables closed until opened.
+    // Namespaces are expanded by default, and tables collapsed.
     const key = node.depth === 0 ? `-${node.id}` : node.id;
     const next = new Set(open);
     if (!next.delete(key)) next.add(key);
@@ -150,12 +154,12 @@ export function SchemaTree({ catalog, error, onInsert }: SchemaTreeProps) {
       {error !== null && <ErrorNote error={error} />}
       {!catalog && error === null && <Loading />}
       {catalog && nodes.length === 0 && (
-        <p className="note mut">{search ? `Nothing is called “${search}”.` : 'There is no table yet.'}</p>
+        <p className="note mut">{search ? `No matches for “${search}”.` : 'No tables yet.'}</p>
       )}
       {nodes.length > 0 && (
         <div className="scroll grow" role="tree" aria-label="Schema" tabIndex={-1} onKeyDown={onKey}>
           {nodes.map((node) => (
-            // biome-ignore lint/a11y/useKeyWithClickEvents: the tree hears the keys.
+            // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles key events.
             <div
               key={node.id}
               data-node={node.id}

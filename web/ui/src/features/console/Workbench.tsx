@@ -29,7 +29,7 @@ const useWide = () =>
     () => window.matchMedia(WIDE).matches,
   );
 
-/** The part of an error that the editor can underline. */
+/** Returns the error if it has a position that the editor can underline. */
 function underlined(error: unknown): ErrorDetail | null {
   return error instanceof WeirError && error.line !== null ? { ...error, message: error.message } : null;
 }
@@ -42,7 +42,7 @@ interface WorkbenchProps {
   onSaved: (query: SavedQuery) => void;
 }
 
-/** One tab: its text, and what came of running it. */
+/** One console tab: its toolbar, editor and results. */
 export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchProps) {
   const run = useRun(tab.id);
   const running = isRunning(run);
@@ -51,7 +51,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
   const [selection, setSelection] = useState('');
   const chosen = selection.trim() === '' ? tab.sql : selection;
   const statements = statementsOf(chosen);
-  // The server describes one statement; of several, each says what is wrong when it runs.
+  // The server validates only single statements. The errors of a script are reported when it runs.
   const description = useDescription(statementsOf(tab.sql).length > 1 ? '' : tab.sql);
   const start = (sql: string, job = false) => {
     if (sql.trim() !== '') void startRun(tab.id, sql, rowsMax, job);
@@ -59,8 +59,8 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
   useFreshCatalog(run?.result?.status.statementKind, run?.result?.status.id);
   const cancel = () => void cancelRun(tab.id);
   useHotkeys([
-    { keys: 'ctrl+Enter', does: 'Run, or run what is selected', run: () => start(chosen), inInputs: true },
-    { keys: 'ctrl+.', does: 'Cancel the query', run: cancel, inInputs: true },
+    { keys: 'ctrl+Enter', does: 'Run, or run the selection', run: () => start(chosen), inInputs: true },
+    { keys: 'ctrl+.', does: 'Cancel query', run: cancel, inInputs: true },
   ]);
   const failed = run?.sql === tab.sql ? underlined(run.error) : null;
   const invalid = description.state === 'invalid' ? underlined(description.error) : null;
@@ -97,7 +97,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
           type="button"
           className="btn"
           disabled={running || statements.length !== 1}
-          title="It goes on when you leave, and is found again in Activity, Jobs"
+          title="Keeps running if you leave the page. Find it under Activity > Jobs."
           onClick={() => start(chosen, true)}
         >
           Run in the background
@@ -149,16 +149,16 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
 
 const CHANGES_TABLES = /^(CREATE|DROP|ALTER)/i;
 
-/** A statement that makes or drops a table changes the tree beside the editor. */
+/** Reloads the schema tree after a CREATE, DROP or ALTER statement. */
 function useFreshCatalog(kind: string | null | undefined, queryId: string | undefined) {
   const client = useQueryClient();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each run counts, also of the same kind.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `queryId` triggers the effect for every run.
   useEffect(() => {
     if (CHANGES_TABLES.test(kind ?? '')) void client.invalidateQueries({ queryKey: ['catalog'] });
   }, [client, kind, queryId]);
 }
 
-/** The same object for the same error, so that the editor underlines it once. */
+/** Returns the same object for equal errors, so that the editor underlines each error only once. */
 function useStable(error: ErrorDetail | null): ErrorDetail | null {
   const kept = useRef(error);
   const key = (e: ErrorDetail | null) => e && `${e.code}:${e.line}:${e.column}:${e.message}`;

@@ -30,14 +30,14 @@ const status = (more: Partial<QueryStatus>): QueryStatus =>
   }) as QueryStatus;
 
 describe('progress', () => {
-  it('should be told in words', () => {
+  it('should be described as text', () => {
     expect(progressWords(status({}), 12_400).join(' · ')).toBe(
       '62% · 1,861,200 of 3,000,000 rows · 5.8 MB · 12.4 s elapsed, about 7.60 s left',
     );
     expect(progressWords(status({ state: 'QUEUED' }), 900)[0]).toBe('Waiting for a free place');
   });
 
-  it('should not guess when it does not know', () => {
+  it('should not estimate the remaining time without progress', () => {
     const unknown = status({ stats: { ...status({}).stats, percent: -1, rowsTotal: 0, bytesReturned: 0 } });
     expect(progressWords(unknown, 2000)).toEqual(['Running', '2.00 s elapsed']);
   });
@@ -68,7 +68,7 @@ describe('tabs on the server', () => {
     { id: 'b', name: 'B', sql: 'SELECT 2' },
   ];
 
-  it('should be taken over, but for what was written here since', () => {
+  it('should be merged, with unsent local changes taking precedence', () => {
     const local: TabsState = {
       tabs: [
         { id: 'a', name: 'A', sql: 'SELECT 10' },
@@ -83,12 +83,12 @@ describe('tabs on the server', () => {
     expect(merged.last).toBe('c');
   });
 
-  it('should get the tabs from before it kept them', () => {
+  it('should receive the tabs that predate server-side storage', () => {
     const old: TabsState = { tabs: [{ id: 'x', name: 'X', sql: 'SELECT 5' }], last: 'x' };
     expect(mergeTabs(old, []).unsent).toEqual(['x']);
   });
 
-  it('should be told again of what was written while it was told', () => {
+  it('should be sent again if edited while being sent', () => {
     const first = editTab({ tabs: [{ id: 'a', name: 'A', sql: '' }], last: 'a' }, 'a', 'SELECT 1');
     const sent = first.tabs[0];
     if (!sent) throw new Error('no tab');
@@ -108,8 +108,8 @@ describe('tabs on the server', () => {
   });
 });
 
-describe('tabs of several people', () => {
-  it('should be kept apart, and old ones be taken over once', () => {
+describe('tabs of several users', () => {
+  it('should be stored separately, with legacy tabs adopted once', () => {
     const tabs: TabsState = { tabs: [{ id: 'a', name: 'A', sql: 'SELECT 1' }], last: 'a' };
     localStorage.setItem('weir.console', JSON.stringify(tabs));
     expect(loadTabs('ada')).toEqual(tabs);
@@ -120,7 +120,7 @@ describe('tabs of several people', () => {
 });
 
 describe('statements', () => {
-  it('should end at semicolons that end something', () => {
+  it('should be split only at terminating semicolons', () => {
     expect(statementsOf('SELECT \';\' AS "a;b"; -- one; two\nSELECT 2;;\n')).toEqual([
       'SELECT \';\' AS "a;b"',
       '-- one; two\nSELECT 2',
@@ -138,7 +138,7 @@ describe('statements', () => {
     expect(statementsOf(`SELECT 1; ${rest}`)).toEqual(['SELECT 1', rest]);
   });
 
-  it('should know what was edited since it ran', () => {
+  it('should detect edits since the last run', () => {
     expect(stillHas('SELECT 1;\nSELECT 2', 'SELECT 2')).toBe(true);
     expect(stillHas('SELECT * FROM (SELECT 1)', 'SELECT 1')).toBe(true);
     expect(stillHas('SELECT 1 WHERE false', 'SELECT 1')).toBe(false);
@@ -165,7 +165,7 @@ describe('schema tree', () => {
   const ids = (open: string[], search: string) =>
     visibleNodes(catalog, new Set(open), search).map((n) => n.id);
 
-  it('should show tables, and columns of what is open', () => {
+  it('should show tables, and the columns of expanded tables', () => {
     expect(ids([], '')).toEqual(['default', 'default.flights', 'raw', 'raw.events']);
     expect(ids(['default.flights', '-raw'], '')).toEqual([
       'default',
@@ -175,18 +175,18 @@ describe('schema tree', () => {
     ]);
   });
 
-  it('should find columns and what leads to them', () => {
+  it('should find columns and show their parents', () => {
     expect(ids([], 'DEL')).toEqual(['default', 'default.flights', 'default.flights.delay']);
   });
 
-  it('should insert names that the engine finds', () => {
+  it('should insert correctly quoted names', () => {
     const inserts = visibleNodes(catalog, new Set(), '').map((n) => n.inserts);
     expect(inserts).toEqual(['"default"', 'flights', 'raw', 'raw.events']);
   });
 });
 
 describe('results', () => {
-  it('should be exported so that they come back, and do not run', () => {
+  it('should be exported losslessly, with formulas escaped', () => {
     expect(field('a "b", c', ',')).toBe('"a ""b"", c"');
     expect(field('=cmd()', ',')).toBe("'=cmd()");
     expect(field(-5, ',')).toBe('-5');
@@ -205,7 +205,7 @@ describe('results', () => {
 });
 
 describe('history', () => {
-  it('should list each statement of a person once', () => {
+  it('should list each statement of a user once', () => {
     const list = [
       status({ id: '3' }),
       status({ id: '2', sql: 'SELECT 2' }),

@@ -45,7 +45,7 @@ const colours = HighlightStyle.define([
   },
 ]);
 
-/** How every editor looks. */
+/** The theme of all code editors. */
 export const look = EditorView.theme({
   '&': { height: '100%', fontSize: '12.5px', backgroundColor: 'var(--surface)', color: 'var(--text)' },
   '&.cm-focused': { outline: 'none' },
@@ -59,7 +59,7 @@ export const look = EditorView.theme({
   '.cm-cursor': { borderLeftColor: 'var(--accent-text)', borderLeftWidth: '1.5px' },
   '.cm-gutters': { backgroundColor: 'var(--surface)', color: 'var(--text-3)', border: '0' },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '40px', padding: '0 12px 0 8px' },
-  // Seen through, because the selection lies below it.
+  // Translucent, because the selection is rendered below the active line.
   '.cm-activeLine, .cm-activeLineGutter': {
     backgroundColor: 'color-mix(in srgb, var(--sunken) 45%, transparent)',
   },
@@ -100,7 +100,7 @@ export const look = EditorView.theme({
   },
 });
 
-/** What completion knows: tables of the default namespace by name, others behind their namespace. */
+/** Builds the completion schema: namespaces, their tables and their columns. */
 export function completionSchema(catalog: Catalog | undefined): SQLNamespace {
   return Object.fromEntries(
     (catalog?.namespaces ?? []).map((ns) => [
@@ -119,7 +119,7 @@ export function completionSchema(catalog: Catalog | undefined): SQLNamespace {
   );
 }
 
-/** As far as an editor needs to know it; the engine is the judge. */
+/** An approximation of the dialect for highlighting and completion. Only the engine validates SQL. */
 const DIALECT = SQLDialect.define({
   keywords: KEYWORDS.join(' ').toLowerCase(),
   builtin: FUNCTIONS.join(' '),
@@ -142,19 +142,19 @@ const sqlLanguage = (catalog: Catalog | undefined) =>
 
 export interface EditorCalls {
   change: (text: string) => void;
-  /** Hears what is selected; the empty text when nothing is. */
+  /** Called with the selected text, or an empty string if nothing is selected. */
   select?: (text: string) => void;
   run: () => void;
   cancel: () => void;
 }
 
-/** A command that has dealt with its key. */
+/** Wraps a callback as a command that always consumes its key. */
 const always = (run: () => void) => () => {
   run();
   return true;
 };
 
-/** Tab takes the chosen completion, or the first when none was chosen. Enter leaves those alone and ends the line. */
+/** Tab accepts the selected completion, or the first if none is selected. */
 function complete(view: EditorView): boolean {
   if (completionStatus(view.state) !== 'active') return false;
   if (selectedCompletion(view.state) === null) moveCompletionSelection(true)(view);
@@ -164,7 +164,7 @@ function complete(view: EditorView): boolean {
 export const selectedText = ({ state }: EditorView) =>
   state.selection.ranges.map((range) => state.sliceDoc(range.from, range.to)).join('\n');
 
-/** An editor in `parent`; `more` goes before what it has anyway. */
+/** Creates a SQL editor in `parent`. The given extensions take precedence over the defaults. */
 export function createEditor(
   parent: HTMLElement,
   text: string,
@@ -200,7 +200,7 @@ export function createEditor(
         drawSelection(),
         bracketMatching(),
         closeBrackets(),
-        // Nothing is taken by accident: it has to be chosen first, or Tab asks for it.
+        // Preselect no completion, so that Enter does not accept one by accident.
         autocompletion({ icons: false, selectOnOpen: false, interactionDelay: 0 }),
         syntaxHighlighting(colours),
         look,
@@ -228,7 +228,7 @@ export function setCatalog(view: EditorView, catalog: Catalog | undefined) {
   view.dispatch({ effects: language.reconfigure(sqlLanguage(catalog)) });
 }
 
-/** Where an error of the server is in the text; places beyond the text are moved to its end. */
+/** Converts the position of a server error to an editor range, clamped to the text. */
 export function placeOf(
   view: EditorView,
   error: Pick<ErrorDetail, 'line' | 'column' | 'length'>,
@@ -237,7 +237,7 @@ export function placeOf(
   const line = doc.line(Math.min(Math.max(error.line ?? 1, 1), doc.lines));
   const from = Math.min(line.from + Math.max((error.column ?? 1) - 1, 0), line.to);
   const to = Math.min(from + Math.max(error.length ?? 1, 1), doc.length);
-  // An error at the very end underlines the last character, or there would be nothing to see.
+  // Underline the last character for an error at the end of the text, so that it is visible.
   return from === to && from > line.from ? { from: from - 1, to } : { from, to };
 }
 

@@ -10,7 +10,7 @@ const text = (cell: unknown) =>
 /** Starts like a formula. Decimals and large integers arrive as strings, so negative numbers are exempt. */
 const FORMULA = /^(?:[=+@\t\r]|-(?!(?:(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|Infinity)?$))/;
 
-/** One field; in quotes where it would be misread. A text that a spreadsheet would run as a formula stays text. */
+/** Formats one field, quoting it if necessary. Escapes strings that a spreadsheet would run as a formula. */
 export function field(cell: unknown, delimiter: string): string {
   if (cell === '' && delimiter === ',') return '""';
   const raw = text(cell);
@@ -18,7 +18,7 @@ export function field(cell: unknown, delimiter: string): string {
   return safe.includes(delimiter) || /["\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
-/** Rows with a head, as CSV or for a spreadsheet's clipboard. */
+/** Formats a header and rows as CSV, or as TSV for the clipboard. */
 export function delimited(columns: ResultColumn[], rows: unknown[][], delimiter: string): string {
   const lines = [columns.map((c) => c.name), ...rows].map((row) =>
     row.map((cell) => field(cell, delimiter)).join(delimiter),
@@ -26,7 +26,7 @@ export function delimited(columns: ResultColumn[], rows: unknown[][], delimiter:
   return `${lines.join('\r\n')}\r\n`;
 }
 
-/** All rows of a result, those that are not in hand from the server. */
+/** Returns all rows of a result, fetching those that are not loaded yet. */
 export async function everyRow(result: RunResult): Promise<unknown[][]> {
   const rows = [...result.rows];
   while (rows.length < result.rowCount) {

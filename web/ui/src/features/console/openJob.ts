@@ -4,7 +4,7 @@ import { useSession } from '../session/session.ts';
 import { openRun } from './runs.ts';
 import { addTab, loadTabs, saveTabs } from './tabs.ts';
 
-/** Opens the whole result of a statement that ran in the background, in a new tab of the console. */
+/** Returns a function that opens the full result of a background statement in a new console tab. */
 export function useOpenJob() {
   const [, navigate] = useLocation();
   const person = useSession().data?.principal ?? '';

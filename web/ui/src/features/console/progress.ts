@@ -1,19 +1,19 @@
 import type { QueryStatus } from '../../api/types.ts';
 import { bytes, duration, exact } from '../../ui/format.ts';
 
-/** Below this share, the time that is left cannot be told. */
+/** Below this progress, the remaining time is not estimated. */
 const GUESS_FROM_PERCENT = 5;
 
-/** A running query in words: how far, how much, how long. */
+/** Describes the progress of a query: percentage, rows, bytes and elapsed time. */
 export function progressWords({ state, stats }: QueryStatus, elapsedMillis: number): string[] {
-  if (state === 'QUEUED') return ['Waiting for a free place', `${duration(elapsedMillis)} elapsed`];
+  if (state === 'QUEUED') return ['Queued', `${duration(elapsedMillis)} elapsed`];
   if (state === 'PLANNING') return ['Planning', `${duration(elapsedMillis)} elapsed`];
   const known = stats.percent >= 0;
   const guess = stats.percent >= GUESS_FROM_PERCENT && stats.percent < 100;
   const left = guess
     ? `, about ${duration((elapsedMillis * (100 - stats.percent)) / stats.percent)} left`
     : '';
-  // What was read is known at the end only; what has come back, all the time.
+  // `bytesRead` is known only at the end, whereas `bytesReturned` is updated continuously.
   const moved = Math.max(stats.bytesRead, stats.bytesReturned);
   return [
     known ? `${stats.percent.toFixed(0)}%` : 'Running',
@@ -23,7 +23,7 @@ export function progressWords({ state, stats }: QueryStatus, elapsedMillis: numb
   ].filter(Boolean);
 }
 
-/** What a screen reader is told: only each quarter of the way. */
+/** Returns the progress for screen readers, in steps of 25%. */
 export function announced({ state, stats }: QueryStatus): string {
   if (state !== 'RUNNING' || stats.percent < 0) return state.toLowerCase();
   return `${Math.floor(stats.percent / 25) * 25}% done`;

@@ -12,36 +12,36 @@ import type { QueryStatus, ResultColumn } from '../../api/types.ts';
 import { selectCluster, selectedCluster } from './cluster.ts';
 import { statementsOf } from './statements.ts';
 
-/** Up to so many rows are held here and can be sorted; more are paged from the server. */
+/** Results up to this size are held in memory and sortable; larger results are paged from the server. */
 export const HELD_ROWS_MAX = 10_000;
 
-/** A run of a tab's statement. The last good result stays until the next one is there. */
+/** A run of a tab's SQL. The last successful result is retained until the next one arrives. */
 export interface Run {
-  /** What was run: the text of the tab, or what was selected in it. */
+  /** The text that was run: the whole tab or the selection. */
   sql: string;
-  /** Which of several statements this is, from 1. */
+  /** The 1-based position of the current statement in a script. */
   part?: { at: number; of: number };
   startedAt: number;
   status?: QueryStatus;
   error?: unknown;
-  /** Of all statements of the run that have succeeded. */
+  /** The warnings of all statements of the run that have succeeded. */
   warnings?: string[];
-  /** The last result that came whole. */
+  /** The last successful result. */
   result?: RunResult;
 }
 
 export interface RunResult {
   status: QueryStatus;
-  /** The text that was run, and the statement of it that gave this result. */
+  /** The text that was run; `statement` is the part of it that produced this result. */
   sql: string;
   statement: string;
   columns: ResultColumn[];
   rowCount: number;
-  /** Every row when there are few; the first ones otherwise. */
+  /** All rows of a small result, or the first rows of a large one. */
   rows: unknown[][];
 }
 
-// Outside the components, so that a query goes on being followed while its tab or page is left.
+// Module state, so that a query is still tracked after its tab or page unmounts.
 const runs = new Map<string, Run>();
 const listeners = new Set<() => void>();
 
@@ -78,8 +78,8 @@ async function loadResult(status: QueryStatus, sql: string, statement: string): 
 }
 
 /**
- * Runs the statements of a text for a tab, one after another until one fails; the last result is shown. An answer that
- * comes after a newer run was started is dropped. As a job, a statement that has begun goes on when the page is left.
+ * Runs the statements of a script in order until one fails, and shows the last result. Responses to a
+ * superseded run are ignored. With `job`, a started statement keeps running after the user leaves the page.
  */
 export async function startRun(tab: string, sql: string, rowsMax: number, job = false) {
   const statements = statementsOf(sql);
@@ -104,13 +104,13 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
 
 const latest = new Map<string, symbol>();
 
-/** Shows a query in a tab that was started elsewhere. */
+/** Shows a query that was started elsewhere in a tab. */
 export function openRun(tab: string, sql: string, id: string) {
   latest.set(tab, Symbol('run'));
   return runOne(tab, { sql, startedAt: Date.now() }, sql, () => loadQuery(id));
 }
 
-/** Ends when the rows are there, or why not. */
+/** Runs one statement. Resolves once its rows have loaded or it has failed. */
 async function runOne(tab: string, begun: Run, statement: string, start: () => Promise<QueryStatus>) {
   const previous = runs.get(tab)?.result;
   const run: Run = { ...begun, ...(previous && { result: previous }) };
@@ -143,7 +143,7 @@ async function runOne(tab: string, begun: Run, statement: string, start: () => P
   }
 }
 
-/** Asks the running query of a tab to stop. */
+/** Requests cancellation of a tab's running query. */
 export async function cancelRun(tab: string) {
   const run = runs.get(tab);
   if (run?.status && !isFinal(run.status.state)) await cancelQuery(run.status.id);

@@ -1,6 +1,6 @@
 import { sqlPieces } from '../../ui/sql.ts';
 
-/** The statements of a text, without the semicolons between them; those in texts, names and comments end nothing. */
+/** Splits a script at semicolons, except those in strings, quoted identifiers and comments. */
 export function statementsOf(sql: string): string[] {
   const statements: string[] = [];
   let current = '';
@@ -27,7 +27,7 @@ export function statementsOf(sql: string): string[] {
   return statements;
 }
 
-/** Whether a text still has what was run of it: all of it, some of its statements, or a part inside of one. */
+/** Whether `sql` still contains the text that was run, as whole statements or as part of one. */
 export function stillHas(sql: string, ran: string): boolean {
   const statements = statementsOf(sql);
   return statementsOf(ran).every((one) =>

@@ -1,31 +1,31 @@
 import type { ConsoleTab } from '../../api/types.ts';
 
-/** A query that is being written. Kept by the server, and in this browser what is not there yet. */
+/** A console tab. Stored on the server, and in localStorage until the server has it. */
 export interface QueryTab {
   id: string;
   name: string;
   sql: string;
-  /** The saved query that it was opened from. */
+  /** The ID of the saved query that the tab was opened from. */
   savedQuery?: string | null;
 }
 
 export interface TabsState {
   tabs: QueryTab[];
-  /** The tab that was looked at last. */
+  /** The ID of the most recently active tab. */
   last: string;
-  /** Tabs that the server does not have as they are here. */
+  /** The IDs of tabs with changes that the server has not stored yet. */
   unsent?: string[];
 }
 
 const KEY = 'weir.console';
-/** Each person's own: at a shared browser nobody reads what another one wrote. */
+/** Tabs are stored per user, so that users who share a browser do not see each other's. */
 const keyOf = (person: string) => `${KEY}.${person}`;
 const TABS_MAX = 40;
 const NAME_MAX = 32;
 
 const newId = () => Math.random().toString(36).slice(2, 8);
 
-/** What a tab is called: its leading comment, or the table it reads, or a number. */
+/** Derives a tab name from the leading comment or the first table of the SQL. */
 export function nameOf(sql: string, fallback: string): string {
   const comment = /^\s*--\s*(.+)$/m.exec(sql.split('\n')[0] ?? '')?.[1];
   const table = /\b(?:from|into|update|table)\s+([\w."]+)/i.exec(sql)?.[1];
@@ -49,9 +49,9 @@ export function addTab(state: TabsState, sql: string, saved?: { id: string; titl
   return sql === '' ? next : withUnsent(next, tab.id);
 }
 
-/** As the server has them, but for what was written here since it was told. */
+/** Merges the server's tabs with the local ones. Unsent local changes take precedence. */
 export function mergeTabs(local: TabsState, stored: ConsoleTab[]): TabsState {
-  // Tabs from before the server kept them have never been sent.
+  // State without `unsent` predates server-side tabs, so none of its tabs have been sent.
   const unsent = local.unsent ?? local.tabs.filter((tab) => tab.sql !== '').map((tab) => tab.id);
   const own = new Map(local.tabs.map((tab) => [tab.id, tab]));
   const known = new Set(stored.map((tab) => tab.id));
@@ -64,13 +64,13 @@ export function mergeTabs(local: TabsState, stored: ConsoleTab[]): TabsState {
   return { tabs, last: last?.id ?? '', unsent: unsent.filter((id) => tabs.some((tab) => tab.id === id)) };
 }
 
-/** After the server has taken a tab; what was written meanwhile has still to be sent. */
+/** Marks a tab as stored on the server, unless it was edited in the meantime. */
 export const sentTab = (state: TabsState, sent: QueryTab): TabsState =>
   state.tabs.some((tab) => tab.id === sent.id && tab !== sent)
     ? state
     : { ...state, unsent: (state.unsent ?? []).filter((id) => id !== sent.id) };
 
-/** Says which saved query a tab is of. */
+/** Links a tab to a saved query. */
 export const linkTab = (state: TabsState, id: string, saved: { id: string; title: string }): TabsState =>
   withUnsent(
     {
@@ -82,7 +82,7 @@ export const linkTab = (state: TabsState, id: string, saved: { id: string; title
     id,
   );
 
-/** Without a tab; the neighbour is looked at next. The last one is emptied instead. */
+/** Closes a tab and activates its neighbor. Closing the only tab leaves an empty one. */
 export function closeTab(state: TabsState, id: string): TabsState {
   const at = state.tabs.findIndex((tab) => tab.id === id);
   const tabs = state.tabs.filter((tab) => tab.id !== id);
@@ -98,7 +98,7 @@ export function editTab(state: TabsState, id: string, sql: string): TabsState {
 
 export function loadTabs(person: string): TabsState {
   try {
-    // Tabs without a person are from before they had one: whoever comes first takes them over.
+    // Tabs under the legacy key have no user: the first user to open the console adopts them.
     const old = localStorage.getItem(KEY);
     localStorage.removeItem(KEY);
     const stored = JSON.parse(localStorage.getItem(keyOf(person)) ?? old ?? '') as TabsState;
@@ -107,7 +107,7 @@ export function loadTabs(person: string): TabsState {
       return stored;
     }
   } catch {
-    // Nothing stored, or by something else: start afresh.
+    // Missing or invalid state: start with an empty tab.
   }
   return emptyState();
 }
@@ -116,6 +116,6 @@ export function saveTabs(person: string, state: TabsState) {
   try {
     localStorage.setItem(keyOf(person), JSON.stringify(state));
   } catch {
-    // Storage is full or closed; the tabs last as long as the page.
+    // Storage is full or disabled; the tabs last as long as the page.
   }
 }

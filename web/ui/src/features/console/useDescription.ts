@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { describeStatement } from '../../api/index.ts';
 import type { StatementDescription } from '../../api/types.ts';
 
-/** How long the writer pauses before the text is checked. */
+/** Debounce delay before the SQL is validated. */
 const PAUSE_MILLIS = 350;
 
 export type Description =
@@ -10,7 +10,7 @@ export type Description =
   | { state: 'valid'; description: StatementDescription }
   | { state: 'invalid'; error: unknown };
 
-/** What the server makes of a statement while it is being written, without running it. */
+/** Validates and describes a statement on the server as the user types, without running it. */
 export function useDescription(sql: string): Description {
   const [result, setResult] = useState<Description>({ state: 'empty' });
   useEffect(() => {

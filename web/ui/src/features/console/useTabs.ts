@@ -12,18 +12,18 @@ import {
   type TabsState,
 } from './tabs.ts';
 
-/** How long the writer pauses before the server is told. */
+/** Debounce delay before changed tabs are sent to the server. */
 const PAUSE_MILLIS = 800;
 
 type Change = (old: TabsState) => TabsState;
 
-/** A tab that has the text already, or a new one: links to a query are followed more than once. */
+/** Activates the tab that already has this SQL, or opens one, so that following a link twice adds one tab. */
 const openText = (state: TabsState, sql: string): TabsState => {
   const same = state.tabs.find((tab) => tab.sql === sql);
   return same ? { ...state, last: same.id } : addTab(state, sql);
 };
 
-/** A person's tabs, the same in every browser, and the one that the address names. */
+/** Returns the user's tabs, synchronized across browsers, and the tab in the URL. */
 export function useTabs(person: string, id: string | undefined) {
   const [state, setState] = useState(() => loadTabs(person));
   const now = useRef(state);
@@ -32,7 +32,7 @@ export function useTabs(person: string, id: string | undefined) {
     now.current = next(before);
     saveTabs(person, now.current);
     setState(now.current);
-    // When the server does not hear of it, the tab is there again next time.
+    // If the deletion fails, the tab reappears on the next visit.
     for (const { id: gone } of before.tabs.filter((old) => !now.current.tabs.some((t) => t.id === old.id)))
       deleteConsoleTab(gone).catch(() => undefined);
   };
@@ -46,7 +46,7 @@ export function useTabs(person: string, id: string | undefined) {
   const close = (closed: string) => go((old) => closeTab(old, closed));
   const tab = state.tabs.find((t) => t.id === id);
   const given = search.get('sql') ?? '';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only another address leads to another tab.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a URL change switches tabs.
   useEffect(() => {
     if (!ready || id === undefined) return;
     if (id === 'new') go((old) => openText(old, given));
@@ -56,18 +56,20 @@ export function useTabs(person: string, id: string | undefined) {
   return { state, tab: ready ? tab : undefined, ready, change, go, close };
 }
 
-/** Takes over what the server has, once, and sends it what is written here. True when the tabs are those to work with. */
+/**
+ * Loads the server's tabs once, then sends local changes. Returns true when the initial load has finished.
+ */
 function useStored(state: TabsState, change: (next: Change) => void): boolean {
   const [ready, setReady] = useState(false);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: asked once, when the console is opened.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: load once, when the console opens.
   useEffect(() => {
     listConsoleTabs()
       .then((stored) => change((old) => mergeTabs(old, stored)))
-      // Without the server there is what this browser has.
+      // If the server is unavailable, continue with the local tabs.
       .catch(() => undefined)
       .finally(() => setReady(true));
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `change` is made anew each time and does the same.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `change` is recreated but always equivalent.
   useEffect(() => {
     const unsent = state.tabs.filter((tab) => state.unsent?.includes(tab.id));
     if (!ready || unsent.length === 0) return;
@@ -76,7 +78,7 @@ function useStored(state: TabsState, change: (next: Change) => void): boolean {
       await putConsoleTab(tab.id, { name, sql, ...(savedQuery && { savedQuery }) });
       change((old) => sentTab(old, tab));
     };
-    // What the server does not take now goes with the next change.
+    // A tab that fails to save is sent again with the next change.
     const timer = setTimeout(
       () => unsent.forEach((tab) => void send(tab).catch(() => undefined)),
       PAUSE_MILLIS,

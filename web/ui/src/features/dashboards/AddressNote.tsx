@@ -2,7 +2,7 @@ import { useSearchParams } from 'wouter';
 import { TriangleAlert } from '../../ui/icons.ts';
 import type { Address } from './urlState.ts';
 
-/** What the address says wrongly. The page goes on without it. */
+/** Reports invalid URL parameters, which the dashboard ignores, and offers to remove them. */
 export function AddressNote({ address }: { address: Address }) {
   const [, setSearch] = useSearchParams();
   if (address.problems.length === 0) return null;
@@ -17,7 +17,7 @@ export function AddressNote({ address }: { address: Address }) {
       <TriangleAlert size={14} aria-hidden="true" />
       <span className="grow">{address.problems.join(' ')}</span>
       <button type="button" className="btn small" onClick={mend}>
-        Mend the address
+        Fix URL
       </button>
     </div>
   );

@@ -14,14 +14,17 @@ import { useDownload } from './useDownload.tsx';
 
 const FILES = ['CSV', 'Excel', 'PNG', 'SVG'] as const;
 
-/** Loaded when somebody asks for a file. The server writes files of rows, because `data` may be truncated. */
+/**
+ * Downloads a chart; the code is loaded on first use. The server generates CSV and Excel files, because
+ * `data` may be truncated.
+ */
 async function saveAs(type: (typeof FILES)[number], chart: ChartSpec, data: ChartData, asked: Asked) {
   const files = await import('../charts/files.ts');
   if (type === 'CSV' || type === 'Excel') files.saveRows(type, chart, await loadRowsFile(type, chart, asked));
   else await files.saveChart(type, chart, data);
 }
 
-/** What a card tells the page. */
+/** The state that a card reports to the dashboard page. */
 export interface CardNews {
   answer?: ChartAnswer | undefined;
   drawMillis?: number | undefined;
@@ -30,24 +33,24 @@ export interface CardNews {
 interface ChartCardProps {
   chart: ChartSpec;
   asked: Asked;
-  /** The moment that most of the page shows. */
+  /** The snapshot time that the dashboard's header shows, in epoch milliseconds. */
   pageSnapshot: number | null;
-  /** Charts show one table at different moments. */
+  /** Whether charts show different snapshots of the same table. */
   mixed: boolean;
   selected: FilterChoice | undefined;
-  /** The filters that narrow this chart, in words. */
+  /** A description of the filters that apply to this chart. */
   filterNames: string;
   open: boolean;
-  /** Absent where nobody is to look into a chart. */
+  /** Opens the details panel; undefined where details are unavailable, as in embeds. */
   onDetails: ((chart: string) => void) | undefined;
-  /** Adds to what the card has told before. */
+  /** Merges `status` into the state that the card reported before. */
   onNews: (chart: string, news: CardNews) => void;
   onCross: (chart: ChartSpec, data: ChartData, row: number) => void;
 }
 
 /**
- * One chart of a dashboard with its heading, state and menu. Its size never changes. Rendered again only when it
- * has something to show: the page itself is rendered at each answer of each chart.
+ * A dashboard chart with its title, state and menu, at a fixed size. Memoized because the page re-renders on
+ * every response of every chart.
  */
 export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
   const { chart, asked, selected, open, onDetails, onNews, onCross } = props;
@@ -56,7 +59,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
   const [asTable, setAsTable] = useState(false);
   const download = useDownload();
   const [large, setLarge] = useState(false);
-  // What was shown last stays when the next answer is a failure, and is marked.
+  // If a refresh fails, keep showing the last result and mark it as stale.
   const last = useRef<ChartAnswer>(undefined);
   last.current = query.data ?? last.current;
   const answer = query.data ?? (query.error ? last.current : undefined);
@@ -164,7 +167,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
   );
 });
 
-/** Only what the header does not say for all: another moment, or that it was run and how long it took. */
+/** Props of the badge, which shows only a differing snapshot time or the duration of an uncached query. */
 interface BadgeProps extends ChartCardProps {
   answer: ChartAnswer;
   onDetails: (chart: string) => void;
@@ -200,7 +203,7 @@ function Badge(props: BadgeProps) {
   );
 }
 
-/** The old result stays; a thin line says that a new one is on its way, once it takes a while. */
+/** Shows a thin progress bar over the previous result if a refresh is slow. */
 function Busy({ on }: { on: boolean }) {
   return useAfter(on, QUIET_MILLIS) ? (
     <div className="thin-bar" role="status" aria-label="Refreshing">
@@ -239,7 +242,7 @@ function Body({
   if (!answer) return <Waiting figure={chart.type === 'BigNumber'} />;
   if (answer.data.rows.length === 0) {
     const words = filterNames ? `No rows match ${filterNames}.` : 'The query returned no rows.';
-    // A key figure has room for two words; the charts below say the rest.
+    // A big number has room only for a short message.
     return (
       <p className="note mut" title={words}>
         {chart.type === 'BigNumber' ? 'No rows' : words}
@@ -266,12 +269,12 @@ function Body({
   );
 }
 
-/** A key figure has no room for the words: they open below it. */
+/** The error state of a big number, which has no room for the message and shows it in a popover. */
 function ShortFailure({ query }: { query: ReturnType<typeof useChartData> }) {
   return (
     <div className="note row">
       <span className="bad">Failed</span>
-      <Popover title="What went wrong" width={320} buttonClass="btn small" button="Why?">
+      <Popover title="Error details" width={320} buttonClass="btn small" button="Why?">
         {() => <ErrorNote error={query.error} action={<Again query={query} />} />}
       </Popover>
     </div>
@@ -286,7 +289,7 @@ function Again({ query }: { query: ReturnType<typeof useChartData> }) {
   );
 }
 
-/** Nothing at first, then the shape of what comes, then words. */
+/** The loading state: blank at first, then a skeleton, then a message. */
 function Waiting({ figure }: { figure: boolean }) {
   const shape = useAfter(true, QUIET_MILLIS);
   const words = useAfter(true, PROGRESS_MILLIS);

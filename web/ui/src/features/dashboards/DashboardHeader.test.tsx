@@ -28,7 +28,7 @@ function Favourites() {
 describe('DashboardHeader', () => {
   afterEach(() => vi.unstubAllGlobals());
 
-  it('should show a new favourite though the old ones were just being asked for', async () => {
+  it('should show a new favorite even if the old list was still loading', async () => {
     let answerFirst: (response: Response) => void = () => {};
     const first = new Promise<Response>((resolve) => {
       answerFirst = resolve;

@@ -20,7 +20,7 @@ interface DashboardHeaderProps {
   onRefresh: () => void;
 }
 
-/** Where this is, whether it is liked, and of when. */
+/** The dashboard's toolbar: breadcrumb, favorite, description, time travel, refresh and menu. */
 export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: DashboardHeaderProps) {
   const { slug, favourite } = dashboard;
   const { spec } = dashboard.resource;
@@ -41,8 +41,8 @@ export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: Dashboar
       <FavouriteButton slug={slug} favourite={favourite} />
       {spec.description && (
         <Popover
-          title="What this dashboard is for"
-          label="What this dashboard is for"
+          title="Description"
+          label="Description"
           width={340}
           buttonClass="btn ghost small icon"
           button={<Info size={16} aria-hidden="true" />}
@@ -56,8 +56,8 @@ export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: Dashboar
       )}
       <span className="grow" />
       <Popover
-        title="See this dashboard as it was"
-        hint="See this dashboard as it was"
+        title="View at an earlier time"
+        hint="View at an earlier time"
         align="right"
         width={280}
         buttonClass={asOf ? 'chip on' : 'btn ghost'}
@@ -101,12 +101,12 @@ function FavouriteButton({ slug, favourite }: { slug: string; favourite: boolean
     mutationFn: () => setFavourite('dashboard', slug, !favourite),
     onSuccess: async () => {
       const changed = [['dashboard', slug], ['home'], ['dashboards']];
-      // What was asked before the change and is still on its way would tell how it was.
+      // Cancel requests in flight, which would return the state from before the change.
       await Promise.all(changed.map((queryKey) => client.cancelQueries({ queryKey })));
       await Promise.all(changed.map((queryKey) => client.invalidateQueries({ queryKey })));
     },
   });
-  const label = favourite ? 'Remove from favourites' : 'Add to favourites';
+  const label = favourite ? 'Remove from favorites' : 'Add to favorites';
   useHotkeys([{ keys: 's', does: label, run: () => change.mutate() }]);
   return (
     <button

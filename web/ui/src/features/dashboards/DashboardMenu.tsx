@@ -28,7 +28,7 @@ const DashboardVersions = lazy(() =>
   import('../builder/DashboardVersions.tsx').then((m) => ({ default: m.DashboardVersions })),
 );
 
-/** Edit, copy, and whatever else can be done with a whole dashboard. */
+/** The actions on a dashboard: edit, copy, share, export and delete. */
 export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
   const { slug, resource, editable } = dashboard;
   const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | 'delete' | null>(null);
@@ -58,12 +58,12 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
           {managed && (
             <span
               className="tag"
-              title="A file, Git or kubectl keeps this dashboard. Change it there, or save a copy."
+              title="This dashboard is managed by a file, Git or kubectl. Edit it there, or save a copy."
             >
-              kept as a file
+              managed externally
             </span>
           )}
-          <Link className="btn" href={copy} title="Save a copy that is yours (e)">
+          <Link className="btn" href={copy} title="Save your own copy (e)">
             <Copy size={14} aria-hidden="true" />
             Save a copy
           </Link>
@@ -80,7 +80,7 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
         </Suspense>
       )}
       <Menu
-        label="Menu of this dashboard"
+        label="Dashboard menu"
         button={<Ellipsis size={16} aria-hidden="true" />}
         buttonClass="btn ghost icon"
         items={[

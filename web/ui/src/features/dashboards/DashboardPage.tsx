@@ -27,11 +27,11 @@ const NO_FILTERS: FilterSpec[] = [];
 
 interface DashboardPageProps {
   slug: string;
-  /** In the frame of another site: only the charts and their filters. */
+  /** Whether the page is embedded in another site, which shows only charts and filters. */
   embedded?: boolean;
 }
 
-/** A dashboard: loads it, and shows it or says why not. */
+/** Loads and renders a dashboard. */
 export function DashboardPage({ slug, embedded = false }: DashboardPageProps) {
   const dashboard = useQuery({ queryKey: dashboardKey(slug), queryFn: () => loadDashboard(slug) });
   const title = dashboard.data?.resource.spec.title;
@@ -93,7 +93,7 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
       setSearch((old) => {
         const now = readAddress(filters, old).choices[filter.name];
         const next = choiceOfMark(filter, chart, data, row);
-        // A second click takes the first back, also when it left nothing but this mark.
+        // A second click clears the cross-filter, even if the filter left only this mark.
         const back = isSet(now) && (isSameChoice(now, next) || data.rows.length === 1);
         return writeChoice(old, filter, back ? undefined : next);
       });
@@ -102,7 +102,7 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
   );
 
   useHotkeys([
-    { keys: 'r', does: 'Refresh past the cache', run: () => setRefresh((n) => n + 1) },
+    { keys: 'r', does: 'Refresh, bypassing the cache', run: () => setRefresh((n) => n + 1) },
     {
       keys: 'f',
       does: 'Filter',
@@ -194,14 +194,14 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
 
 function TextCard({ chart }: { chart: ChartSpec }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className="card text-card scroll" tabIndex={0} aria-label={chart.title ?? 'Text'}>
       <Markdown text={chart.text ?? ''} />
     </section>
   );
 }
 
-/** The charts of a tab on twelve columns; fewer on narrower screens. */
+/** Props of the grid, which has twelve columns, or fewer on narrow screens. */
 interface GridProps {
   spec: DashboardSpec;
   tab: string;

@@ -13,11 +13,11 @@ import { Thumbnail } from './Thumbnail.tsx';
 import { UploadButton } from './UploadButton.tsx';
 import './dashboards.css';
 
-/** Whether a dashboard is in a folder or below it. */
+/** Whether a dashboard is in a folder or one of its subfolders. */
 const isIn = (folder: string, dashboard: DashboardSummary) =>
   folder === '' || `${dashboard.folder ?? ''}/`.startsWith(`${folder}/`);
 
-/** Every dashboard, newest change first. */
+/** Lists dashboards, with search and a folder filter. */
 export function DashboardsPage() {
   const [text, setText] = useState('');
   const dashboards = useQuery({ queryKey: ['dashboards'], queryFn: listDashboards });
@@ -34,7 +34,7 @@ export function DashboardsPage() {
   const shown = all
     .filter((d) => isIn(folder, d))
     .filter((d) => `${d.title} ${d.folder ?? ''} ${d.owner}`.toLowerCase().includes(text.toLowerCase()))
-    // Favourites first, then what changed last.
+    // Favorites first, then the most recently updated.
     .sort((a, b) => Number(b.favourite) - Number(a.favourite) || b.updatedEpochMillis - a.updatedEpochMillis);
   return (
     <>
@@ -61,8 +61,8 @@ export function DashboardsPage() {
         {dashboards.isPending && <Loading />}
         {dashboards.data && shown.length === 0 && (
           <p className="mut">
-            {text ? `No dashboard is called “${text}”.` : 'There is no dashboard yet. '}
-            {!text && <Link href="/new">Make the first one</Link>}
+            {text ? `No dashboard matches “${text}”.` : 'No dashboards yet. '}
+            {!text && <Link href="/new">Create a dashboard</Link>}
           </p>
         )}
         {folders.length > 0 && (
@@ -90,7 +90,7 @@ export function DashboardsPage() {
                   <th>Owner</th>
                   <th className="r">Charts</th>
                   <th>State</th>
-                  <th>Changed</th>
+                  <th>Updated</th>
                 </tr>
               </thead>
               <tbody>

@@ -11,7 +11,7 @@ interface Step {
   millis: number;
 }
 
-/** Where the time went, from asking to the picture. What the server did not account for is on the way. */
+/** Splits the time from request to render into phases. Time not reported by the server counts as transfer. */
 export function steps(stats: QueryStats, fetchMillis: number, drawMillis: number): Step[] {
   const server = stats.totalMicros / 1000;
   const queue = stats.queuedMicros / 1000;
@@ -21,7 +21,7 @@ export function steps(stats: QueryStats, fetchMillis: number, drawMillis: number
     return [
       { name: 'Result cache', millis: server },
       { name: 'Transfer', millis: Math.max(0, fetchMillis - server) },
-      { name: 'Draw', millis: drawMillis },
+      { name: 'Render', millis: drawMillis },
     ];
   }
   return [
@@ -29,7 +29,7 @@ export function steps(stats: QueryStats, fetchMillis: number, drawMillis: number
     { name: 'Plan', millis: plan },
     { name: 'Run', millis: run },
     { name: 'Transfer', millis: Math.max(0, fetchMillis - queue - plan - run) },
-    { name: 'Draw', millis: drawMillis },
+    { name: 'Render', millis: drawMillis },
   ];
 }
 
@@ -40,7 +40,7 @@ interface DetailsPanelProps {
   onClose: () => void;
 }
 
-/** Why a chart took its time, and where its numbers come from. Beside the charts, never over them. */
+/** A side panel with the timings, statistics and SQL of a chart. */
 export function DetailsPanel({ chart, sql, news, onClose }: DetailsPanelProps) {
   const answer = news?.answer;
   return (
@@ -67,7 +67,7 @@ export function DetailsPanel({ chart, sql, news, onClose }: DetailsPanelProps) {
           <Facts stats={answer.data.stats} queryId={answer.data.queryId} />
         </>
       ) : (
-        <p className="mut sm">Nothing has been answered yet.</p>
+        <p className="mut sm">No result yet.</p>
       )}
       <h3>Query</h3>
       <div className="sql-box">
@@ -87,7 +87,7 @@ function Waterfall(times: { stats: QueryStats; fetchMillis: number; drawMillis: 
   return (
     <>
       <p className="row">
-        <b className="grow tn">{duration(total)} from asking to picture</b>
+        <b className="grow tn">{duration(total)} from request to render</b>
         <span className={`tag ${times.stats.cacheHit ? 'ok' : ''}`}>
           {times.stats.cacheHit ? 'cached' : 'not cached'}
         </span>
@@ -127,7 +127,7 @@ function Facts({ stats, queryId }: { stats: QueryStats; queryId: string }) {
       <dt>Rows returned</dt>
       <dd>
         {exact(stats.rowsReturned)}
-        {stats.truncated && ', cut at the limit'}
+        {stats.truncated && ', truncated at the limit'}
       </dd>
       <dt>CPU</dt>
       <dd>{(stats.cpuMicros / 1e6).toFixed(2)} core-s</dd>
@@ -144,7 +144,7 @@ function Facts({ stats, queryId }: { stats: QueryStats; queryId: string }) {
       <dt>Query</dt>
       <dd className="row">
         <span className="mono ell">{queryId}</span>
-        <CopyButton text={queryId} label="Copy query id" />
+        <CopyButton text={queryId} label="Copy query ID" />
       </dd>
     </dl>
   );

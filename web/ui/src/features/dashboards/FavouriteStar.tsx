@@ -3,7 +3,7 @@ import { setFavourite } from '../../api/index.ts';
 import type { DashboardSummary } from '../../api/types.ts';
 import { Star } from '../../ui/icons.ts';
 
-/** Puts a dashboard of the list among one's favourites, and takes it out again. */
+/** Toggles whether a dashboard in the list is a favorite. */
 export function FavouriteStar({ dashboard }: { dashboard: DashboardSummary }) {
   const { slug, title, favourite } = dashboard;
   const client = useQueryClient();
@@ -16,7 +16,7 @@ export function FavouriteStar({ dashboard }: { dashboard: DashboardSummary }) {
         ),
       ),
   });
-  const label = favourite ? `Remove ${title} from favourites` : `Add ${title} to favourites`;
+  const label = favourite ? `Remove ${title} from favorites` : `Add ${title} to favorites`;
   return (
     <button
       type="button"

@@ -20,7 +20,7 @@ interface FilterBarProps {
   onChange: (filter: FilterSpec, choice: FilterChoice | undefined) => void;
 }
 
-/** The filters, what they are set to, and how fresh everything below is. */
+/** Shows the dashboard's filters with their current values, and the freshness of the data. */
 export function FilterBar({ slug, filters, choices, freshness, charts, onChange }: FilterBarProps) {
   return (
     <div className="filter-bar" role="toolbar" aria-label="Filters">

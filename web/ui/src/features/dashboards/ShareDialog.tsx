@@ -13,7 +13,7 @@ import { useOwns, useRoles } from '../sharing/roles.ts';
 import '../builder/builder.css';
 import '../builder/editor.css';
 
-/** Who may see and change a dashboard, and which other sites show it. */
+/** Edits the role grants of a dashboard and embeds it in other sites. */
 export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer; onClose: () => void }) {
   const roles = useRoles();
   const client = useQueryClient();
@@ -52,13 +52,13 @@ interface PartProps {
 }
 
 const LIFETIMES: [number, string][] = [
-  [3600, 'an hour'],
-  [86_400, 'a day'],
+  [3600, '1 hour'],
+  [86_400, '1 day'],
   [30 * 86_400, '30 days'],
-  [365 * 86_400, 'a year'],
+  [365 * 86_400, '1 year'],
 ];
 
-/** What goes into the page of the other site. */
+/** Returns the iframe HTML to paste into the embedding site. */
 const frameOf = (url: string, title: string) =>
   `<iframe src="${url}" title="${title.replace(/[<>"&]/g, '')}" width="100%" height="800" style="border:0"></iframe>`;
 
@@ -78,11 +78,11 @@ function Sites({ dashboard, roles }: PartProps) {
   if (roles.length === 0) return null;
   const html = add.data && frameOf(add.data.url, dashboard.resource.spec.title);
   return (
-    <section aria-label="Other sites">
-      <h3>On another site</h3>
+    <section aria-label="Embedding">
+      <h3>Embed in another site</h3>
       <p className="t2">
-        Shows this dashboard, and nothing else, in a frame of the sites that you name. Whoever opens them sees
-        the rows of one role.
+        Embeds only this dashboard in an iframe on the sites that you list. All visitors see the rows that the
+        selected role can read.
       </p>
       <form
         className="save-form"
@@ -103,7 +103,7 @@ function Sites({ dashboard, roles }: PartProps) {
         </label>
         <div className="row">
           <label className="grow">
-            <span className="sm t2">Rows of the role</span>
+            <span className="sm t2">Role</span>
             <select
               className="field"
               value={role || roles[0]}
@@ -115,7 +115,7 @@ function Sites({ dashboard, roles }: PartProps) {
             </select>
           </label>
           <label className="grow">
-            <span className="sm t2">Ends after</span>
+            <span className="sm t2">Expires after</span>
             <select
               className="field"
               value={lifetimeSeconds}
@@ -131,12 +131,12 @@ function Sites({ dashboard, roles }: PartProps) {
         </div>
         <div className="row">
           <button type="submit" className="btn primary" disabled={add.isPending}>
-            Make the frame
+            Embed
           </button>
           <button type="button" className="btn" disabled={end.isPending} onClick={() => end.mutate()}>
-            End all frames
+            Revoke all embeds
           </button>
-          {end.isSuccess && <span role="status">No site shows it any more.</span>}
+          {end.isSuccess && <span role="status">All embeds were revoked.</span>}
         </div>
       </form>
       {add.error && <ErrorNote error={add.error} />}
@@ -144,8 +144,8 @@ function Sites({ dashboard, roles }: PartProps) {
       {add.data && html && (
         <div className="frame-code">
           <code className="mono">{html}</code>
-          <CopyButton text={html} label="Copy the frame" />
-          <span className="sm mut">until {dateTime(add.data.expiresEpochMillis)}</span>
+          <CopyButton text={html} label="Copy embed code" />
+          <span className="sm mut">expires {dateTime(add.data.expiresEpochMillis)}</span>
         </div>
       )}
     </section>

@@ -3,14 +3,14 @@ import type { DashboardSpec } from '../../api/types.ts';
 import { Tabs } from '../../ui/Tabs.tsx';
 import { tabOf } from './layout.ts';
 
-/** The tab that the address names, or the first. */
+/** Returns the tab in the URL, or else the first tab. */
 export function useTab(spec: DashboardSpec): string {
   const [search] = useSearchParams();
   const named = search.get('tab');
   return (spec.tabs ?? []).find((tab) => tab.name === named)?.name ?? tabOf(spec, undefined);
 }
 
-/** The tabs of a dashboard; nothing where there are none. */
+/** Renders the tabs of a dashboard, if it has any. */
 export function TabStrip({ spec, selected }: { spec: DashboardSpec; selected: string }) {
   const [, setSearch] = useSearchParams();
   const tabs = spec.tabs ?? [];
@@ -18,7 +18,7 @@ export function TabStrip({ spec, selected }: { spec: DashboardSpec; selected: st
   return (
     <div className="tab-strip">
       <Tabs
-        label="Tabs of this dashboard"
+        label="Dashboard tabs"
         panel="dashboard-tab"
         selected={selected}
         tabs={tabs.map((tab) => ({ name: tab.name, title: tab.title || tab.name }))}

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import type { DashboardSummary } from '../../api/types.ts';
 
-/** The server draws a picture once somebody asks for it. */
+/** The server renders a thumbnail after the first request for it, so a missing image is retried. */
 const RETRY_MILLIS = 3000;
 const TRIES_MAX = 5;
 
-/** A small picture of a dashboard; an empty frame when there is none. */
+/** The thumbnail of a dashboard, or an empty frame if there is none. */
 export function Thumbnail({ dashboard }: { dashboard: DashboardSummary }) {
   const [tries, setTries] = useState(0);
   const [missing, setMissing] = useState(false);

@@ -10,16 +10,16 @@ const SupersetDialog = lazy(() =>
   import('../superset/SupersetDialog.tsx').then((m) => ({ default: m.SupersetDialog })),
 );
 
-/** Stores the dashboard of a YAML file, or takes over those of a Superset export. One of the same name is replaced only after a question. */
+/** Imports a dashboard from YAML, or dashboards from a Superset export. Asks before replacing a dashboard. */
 export function UploadButton() {
   const input = useRef<HTMLInputElement>(null);
   const [archive, setArchive] = useState<File | null>(null);
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const store = useMutation({
-    mutationFn: async ({ file, over }: { file: File; over: boolean }) => {
+    mutationFn: async ({ file, overwrite }: { file: File; overwrite: boolean }) => {
       const { storeFile } = await import('../builder/save.ts');
-      return storeFile(client, await file.text(), over);
+      return storeFile(client, await file.text(), overwrite);
     },
     onSuccess: (slug) => navigate(`/d/${encodeURIComponent(slug)}`),
   });
@@ -35,14 +35,14 @@ export function UploadButton() {
         onChange={(event) => {
           const [file] = event.target.files ?? [];
           if (file && /\.zip$/i.test(file.name)) setArchive(file);
-          else if (file) store.mutate({ file, over: false });
+          else if (file) store.mutate({ file, overwrite: false });
           event.target.value = '';
         }}
       />
       <button
         type="button"
         className="btn"
-        title="Upload a dashboard as YAML, or an export of Superset (zip)"
+        title="Import a dashboard from YAML or from a Superset export (zip)"
         onClick={() => input.current?.click()}
       >
         <Upload size={14} aria-hidden="true" />
@@ -57,20 +57,20 @@ export function UploadButton() {
         <Dialog label="Upload" onClose={() => store.reset()}>
           <div className="confirm">
             {taken ? (
-              <h2>There is a dashboard of this name already. Replace it?</h2>
+              <h2>A dashboard with this name already exists. Replace it?</h2>
             ) : (
               <ErrorNote error={store.error} />
             )}
             <div className="row">
               <span className="grow" />
               <button type="button" className="btn" onClick={() => store.reset()}>
-                {taken ? 'Keep it' : 'Close'}
+                {taken ? 'Cancel' : 'Close'}
               </button>
               {taken && store.variables && (
                 <button
                   type="button"
                   className="btn danger"
-                  onClick={() => store.mutate({ file: store.variables.file, over: true })}
+                  onClick={() => store.mutate({ file: store.variables.file, overwrite: true })}
                 >
                   Replace
                 </button>

@@ -14,7 +14,7 @@ interface ValuesFilterProps {
   onChange: (choice: FilterChoice | undefined) => void;
 }
 
-/** The values of a column with how often they occur; any number can be chosen. */
+/** A searchable multi-select of a column's values with their counts. */
 export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterProps) {
   const [text, setText] = useState('');
   const asked = useDeferredValue(text.trim());
@@ -30,12 +30,12 @@ export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterPro
     value: o.value ?? null,
     count: o.count as number | null,
   }));
-  // What is chosen stays in sight, also where the search does not find it.
+  // Selected values stay visible even if they do not match the search.
   const missing = chosen
     .filter((v) => !found.some((o) => o.value === v))
     .map((value) => ({ value, count: null }));
   const title = filter.title ?? filter.name;
-  // Enter takes the first that was found, arrows go into the list and back.
+  // Enter toggles the first match; arrow keys move between the search field and the list.
   const keys = (event: React.KeyboardEvent<HTMLElement>) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const search = event.target instanceof HTMLInputElement && event.target.type !== 'checkbox';
@@ -47,7 +47,7 @@ export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterPro
   };
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the fields have the focus, this only hears their arrows.
+    // biome-ignore lint/a11y/noStaticElementInteractions: only handles keys that bubble from the inputs.
     <div className="values-filter" onKeyDown={keys}>
       <input
         className="field"
@@ -68,7 +68,7 @@ export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterPro
           </label>
         ))}
         {options.data && found.length === 0 && <p className="note mut">No value contains “{asked}”.</p>}
-        {options.data?.truncated && <p className="note mut">There are more. Search to find them.</p>}
+        {options.data?.truncated && <p className="note mut">More values exist. Search to find them.</p>}
       </div>
       <div className="foot">
         <button
@@ -80,7 +80,7 @@ export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterPro
           Clear
         </button>
         <span className="grow" />
-        <span className="sm mut">{chosen.length > 0 && `${chosen.length} chosen`}</span>
+        <span className="sm mut">{chosen.length > 0 && `${chosen.length} selected`}</span>
       </div>
     </div>
   );

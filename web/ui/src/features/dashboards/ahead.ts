@@ -7,8 +7,8 @@ import { chartQuery } from './useChartData.ts';
 export const dashboardKey = (slug: string) => ['dashboard', slug];
 
 /**
- * Asks for a dashboard and the data of its charts before the code that shows them has run: the answers are
- * there when the cards are, which are then drawn once. What fails is asked for again by the page.
+ * Prefetches a dashboard and its chart data while the page's code is still loading, so that cards render
+ * once, with data. The page repeats any request that fails.
  */
 export async function askAhead(client: QueryClient, slug: string, search: URLSearchParams): Promise<void> {
   const dashboard = await client

@@ -8,7 +8,7 @@ const DAY = 86_400_000;
 const day = (millis: number) => new Date(millis).toISOString().slice(0, '2001-01-01'.length);
 const months = (millis: number) => new Date(millis).getUTCFullYear() * 12 + new Date(millis).getUTCMonth();
 
-/** The last day that a mark at `start` stands for: of its month, when the marks are months. */
+/** Returns the last day of the period (day, week, month or year) that a mark at `start` represents. */
 function lastDay(start: number, data: ResultData, at: number): string {
   const times = columnCells(data, at)
     .map(toTime)
@@ -22,7 +22,7 @@ function lastDay(start: number, data: ResultData, at: number): string {
   return day(start + (grain === 'day' && weeks ? 6 : 0) * DAY);
 }
 
-/** What clicking a mark sets its filter to: its value, or the range that its place on the axis stands for. */
+/** Returns the filter value for a click on a mark: its value, or the range that it represents. */
 export function choiceOfMark(
   filter: FilterSpec,
   chart: ChartSpec,

@@ -22,8 +22,8 @@ const distance: FilterSpec = {
 const departure: FilterSpec = { name: 'departure', title: 'Departure', type: 'DateRange', targets: [] };
 const readChoices = (filters: FilterSpec[], search: URLSearchParams) => readAddress(filters, search).choices;
 
-describe('filters in the address', () => {
-  it('should come back as they were written', () => {
+describe('filters in the URL', () => {
+  it('should round-trip', () => {
     const values = { values: ['ORD', 'a&b=c', null, '', '\\N', '\\0', '\\=x', '\\'] };
     let search = writeChoice(new URLSearchParams('asof=x'), origin, values);
     search = writeChoice(search, distance, { min: '4', max: '10.5' });
@@ -35,15 +35,15 @@ describe('filters in the address', () => {
     expect(again.get('asof')).toBe('x');
   });
 
-  it('should use the default until somebody clears it', () => {
+  it('should use the default until the user clears it', () => {
     expect(readChoices([distance], new URLSearchParams())).toEqual({ distance: { min: '100' } });
     const cleared = writeChoice(new URLSearchParams(), distance, undefined);
-    // Named and empty: the server puts the default of a filter that it is not told of.
+    // Present but empty, because the server applies the default of an absent filter.
     expect(readChoices([distance], cleared)).toEqual({ distance: {} });
     expect(writeChoice(new URLSearchParams('f.origin=ORD'), origin, undefined).toString()).toBe('');
   });
 
-  it('should go on without what it cannot mean, and say so', () => {
+  it('should ignore and report invalid parameters', () => {
     const search = new URLSearchParams(
       'asof=zzz&f.departure=banana..&f.distance=..far&f.gone=1&f.origin=ORD',
     );
@@ -59,11 +59,11 @@ describe('filters in the address', () => {
     expect(address.wrong).toEqual(['asof', 'f.departure', 'f.distance', 'f.gone']);
   });
 
-  it('should leave out what a chart ignores', () => {
+  it('should omit the filters that a chart ignores', () => {
     expect(choicesFor({ a: { values: ['1'] }, b: { min: '2' } }, ['a'])).toEqual({ b: { min: '2' } });
   });
 
-  it('should be said in words', () => {
+  it('should be described as text', () => {
     expect(
       describeChoices([origin, distance], { origin: { values: ['ORD', 'DFW'] }, distance: { min: '4000' } }),
     ).toBe('Origin ORD or DFW and Distance from 4,000');
@@ -83,7 +83,7 @@ describe('a click on a mark', () => {
       0,
     );
 
-  it('should choose its value, or the period that it stands for', () => {
+  it('should select its value, or the period that it represents', () => {
     expect(click(origin, 'VARCHAR', [null])).toEqual({ values: [null] });
     expect(click(departure, 'DATE', ['2025-02-03', '2025-02-04'])).toEqual({
       min: '2025-02-03',
@@ -105,14 +105,14 @@ describe('a click on a mark', () => {
   });
 });
 
-describe('the statement of a chart for the console', () => {
+describe('the SQL of a chart for the console', () => {
   const targets = [{ table: 'flights', column: 'origin' }];
   const choices = {
     origin: { values: ["O'Hare", null] },
     departure: { min: '2001-01-01', max: '2001-01-31' },
   };
 
-  it('should be narrowed as the chart is', () => {
+  it('should be filtered like the chart', () => {
     const filters = [
       { ...origin, targets },
       { ...departure, targets: [{ table: 'flights', column: 'date' }] },
@@ -145,7 +145,7 @@ describe('days', () => {
     expect(dayOf(text, now)).toBe(day);
   });
 
-  it('should tell days from other texts', () => {
+  it('should distinguish dates from other strings', () => {
     expect(['2001-02-28', '2001-02-28 10:00:00', 'month'].every(isDay)).toBe(true);
     expect(['2001-02-30', '2001', 'banana', 'today-x', ''].some(isDay)).toBe(false);
   });
@@ -154,7 +154,7 @@ describe('days', () => {
 describe('placed', () => {
   const chart = (name: string, type: ChartSpec['type'] = 'Bar'): ChartSpec => ({ name, type });
 
-  it('should put what the layout forgets below, without overlap', () => {
+  it('should append charts missing from the layout, without overlap', () => {
     const items = placed(
       [chart('a'), chart('b'), chart('c'), chart('d')],
       [{ chart: 'b', x: 0, y: 0, w: 12, h: 10 }],
@@ -175,7 +175,7 @@ const answer = (at: number, cacheHit: boolean): ChartData =>
   }) as unknown as ChartData;
 
 describe('freshness', () => {
-  it('should count what was cached and what was paid', () => {
+  it('should count cache hits and CPU time', () => {
     expect(summarise([answer(5, true), answer(5, false)])).toEqual({
       snapshotEpochMillis: 5,
       differs: false,
@@ -185,11 +185,11 @@ describe('freshness', () => {
     });
   });
 
-  it('should notice two snapshots of one table', () => {
+  it('should detect two snapshots of one table', () => {
     expect(summarise([answer(5, true), answer(6, true)]).differs).toBe(true);
   });
 
-  it('should know the newest snapshot of each table', () => {
+  it('should track the newest snapshot of each table', () => {
     expect([...tablesRead([answer(5, true), answer(7, true), answer(6, true)])]).toEqual([['t', 7]]);
   });
 

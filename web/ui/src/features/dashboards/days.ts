@@ -1,4 +1,4 @@
-/** Days that move with the calendar: `today`, `today-6d`, `month` (its first day), `month-1m`, `year`. */
+/** Relative dates: `today`, `today-6d`, `month` (its first day), `month-1m`, `year`. */
 const RELATIVE = /^(today|week|month|year)(?:([+-])(\d{1,4})([dwmy]))?$/;
 
 const iso = (day: Date) => {
@@ -6,7 +6,7 @@ const iso = (day: Date) => {
   return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`;
 };
 
-/** The day that a text means, as `2001-12-31`; what is not relative stays as it is. */
+/** Resolves a relative date to `YYYY-MM-DD`. Other strings are returned unchanged. */
 export function dayOf(text: string, now = new Date()): string {
   const [, anchor, sign, count, unit] = RELATIVE.exec(text) ?? [];
   if (!anchor) return text;
@@ -20,7 +20,7 @@ export function dayOf(text: string, now = new Date()): string {
   return iso(day);
 }
 
-/** The same day of another month, or its last one: a month before 31 March is 28 February. */
+/** Adds months, clamping to the end of the month: one month before 31 March is 28 February. */
 function addMonths(day: Date, months: number) {
   const wanted = day.getDate();
   day.setDate(1);
@@ -29,7 +29,7 @@ function addMonths(day: Date, months: number) {
   day.setDate(Math.min(wanted, last));
 }
 
-/** Whether a text is a day, a time that begins with one, or relative. */
+/** Whether a string is a date, a timestamp or a relative date. */
 export function isDay(text: string): boolean {
   if (RELATIVE.test(text)) return true;
   const day = /^(\d{4}-\d{2}-\d{2})(?:[ T].+)?$/.exec(text)?.[1];
@@ -44,7 +44,7 @@ export interface Period {
   max: string;
 }
 
-/** What people ask for most. */
+/** Preset date ranges. */
 export const PERIODS: Period[] = [
   { title: 'Today', min: 'today', max: 'today' },
   { title: 'Last 7 days', min: 'today-6d', max: 'today' },

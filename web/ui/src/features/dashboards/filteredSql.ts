@@ -5,7 +5,7 @@ import { type Choices, isSet } from './urlState.ts';
 const text = (value: string) => `'${value.replaceAll("'", "''")}'`;
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
-/** What a filter asks of a column, as the server asks it. */
+/** Returns the predicates of a filter on a column, equivalent to those that the server applies. */
 function conditions(filter: FilterSpec, column: string, choices: Choices): string[] {
   const { values = [], min, max } = choices[filter.name] ?? {};
   const name = quoted(column);
@@ -24,8 +24,8 @@ function conditions(filter: FilterSpec, column: string, choices: Choices): strin
 }
 
 /**
- * A chart's statement that gives the same rows in the console: the tables that the filters narrow are replaced by
- * narrowed ones of the same name.
+ * Returns SQL that produces a chart's filtered rows in the console: each filtered table is shadowed by a CTE
+ * of the same name.
  */
 export function filteredSql(
   sql: string,
@@ -36,7 +36,7 @@ export function filteredSql(
   const tables = new Map<string, string[]>();
   for (const filter of filters.filter((one) => isSet(choices[one.name]))) {
     for (const { table, column } of filter.targets) {
-      // The statement cannot see the shared ones of other namespaces by a name alone.
+      // A CTE cannot shadow a qualified name, so tables of other namespaces are skipped.
       const name = table.startsWith(`${namespace}.`) ? table.slice(namespace.length + 1) : table;
       if (name.includes('.') || !sql.toLowerCase().includes(name.toLowerCase())) continue;
       tables.set(name, [...(tables.get(name) ?? []), ...conditions(filter, column, choices)]);

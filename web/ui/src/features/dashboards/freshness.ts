@@ -1,9 +1,9 @@
 import type { ChartData } from '../../api/types.ts';
 
 export interface Freshness {
-  /** When the data was committed that most charts show; null while nothing is there. */
+  /** The commit time of the newest snapshot that any chart shows; null until a chart has loaded. */
   snapshotEpochMillis: number | null;
-  /** Charts show data of different moments. */
+  /** Whether charts show different snapshots of the same table. */
   differs: boolean;
   charts: number;
   cached: number;
@@ -12,7 +12,7 @@ export interface Freshness {
 
 const MICROS = 1_000_000;
 
-/** One line for the whole page, so that the cards need not repeat it. */
+/** Summarizes the freshness of all charts, so that the cards need not repeat it. */
 export function summarise(answers: ChartData[]): Freshness {
   const times = new Map<string, number>();
   let differs = false;

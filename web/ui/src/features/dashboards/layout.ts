@@ -4,7 +4,9 @@ const HALF = 6;
 const KEY_FIGURE_ROWS = 5;
 const CHART_ROWS = 17;
 
-/** Where every chart stands; one that the layout does not name follows below, half as wide as the page. */
+/**
+ * Returns a position for every chart. Charts missing from the layout are appended below, in default sizes.
+ */
 export function placed(charts: ChartSpec[], layout: LayoutItem[]): LayoutItem[] {
   const known = layout.filter((item) => charts.some((chart) => chart.name === item.chart));
   const rest = charts.filter((chart) => !known.some((item) => item.chart === chart.name));
@@ -25,19 +27,19 @@ export function placed(charts: ChartSpec[], layout: LayoutItem[]): LayoutItem[] 
     tallest = Math.max(tallest, h);
     return item;
   });
-  // In reading order, so that the keyboard and narrow screens follow the eye.
+  // Sort in reading order, which determines the tab order and the stacking on narrow screens.
   return [...known, ...added].sort((a, b) => a.y - b.y || a.x - b.x);
 }
 
-/** The tab that a chart stands on; the empty text where there are none. */
+/** Returns the tab of a chart; an empty string if the dashboard has no tabs. */
 export const tabOf = (spec: DashboardSpec, chart: ChartSpec | undefined) =>
   chart?.tab ?? spec.tabs?.[0]?.name ?? '';
 
 export const chartsOn = (spec: DashboardSpec, tab: string) =>
   spec.charts.filter((chart) => tabOf(spec, chart) === tab);
 
-/** The places of one tab's charts, those that the layout forgets included. */
+/** Returns the positions of one tab's charts, including those missing from the layout. */
 export const layoutOn = (spec: DashboardSpec, tab: string) => placed(chartsOn(spec, tab), spec.layout ?? []);
 
-/** Columns of six that an item of twelve takes on a narrower screen. */
+/** Converts a width in the twelve-column grid to the six-column grid of narrow screens. */
 export const narrowWidth = (w: number) => (w >= 8 ? 6 : w >= 4 ? 3 : 2);

@@ -10,7 +10,7 @@ import { Loading } from '../../ui/Loading.tsx';
 import { dayOf, PERIODS, periodOf } from './days.ts';
 
 const DAY = 'YYYY-MM-DD';
-/** The first is how a day is written; a typed one may have any of them. */
+/** The first format is used for display; all are accepted as input. */
 const DAY_FORMATS = ['D MMM YYYY', DAY, 'D.M.YYYY', 'D/M/YYYY', 'D MMMM YYYY'];
 
 interface RangeFilterProps {
@@ -20,7 +20,7 @@ interface RangeFilterProps {
   onChange: (choice: FilterChoice | undefined) => void;
 }
 
-/** Bounds of numbers or days, both included. */
+/** Selects an inclusive range of numbers or dates. */
 export function RangeFilter(props: RangeFilterProps) {
   const { slug, filter } = props;
   const options = useQuery({
@@ -73,15 +73,15 @@ function Days({
   const last = bound(choice?.max);
   return (
     <div className="range-filter">
-      {day('min', 'First day')}
-      {day('max', 'Last day')}
+      {day('min', 'Start date')}
+      {day('max', 'End date')}
       {first && last && first.isAfter(last) && (
         <p className="sm warn" role="status">
-          The first day is after the last: nothing can match.
+          The start date is after the end date, so no rows can match.
         </p>
       )}
-      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a frame. */}
-      <div className="periods" role="group" aria-label="Periods that move with the calendar">
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border. */}
+      <div className="periods" role="group" aria-label="Relative date ranges">
         {PERIODS.map((period) => (
           <button
             key={period.title}
@@ -125,7 +125,7 @@ function Numbers({ filter, choice, min, max, onChange }: RangeFilterProps & { mi
       {bound('max', 'To', max)}
       {choice?.min != null && choice.max != null && Number(choice.min) > Number(choice.max) && (
         <p className="sm warn" role="status">
-          The lower bound is above the upper: nothing can match.
+          The lower bound is above the upper bound, so no rows can match.
         </p>
       )}
       <p className="sm mut">
@@ -136,18 +136,18 @@ function Numbers({ filter, choice, min, max, onChange }: RangeFilterProps & { mi
 }
 
 interface AsOfPickerProps {
-  /** ISO 8601; null is now. */
+  /** An ISO 8601 timestamp; null for the current data. */
   value: string | null;
   onChange: (time: string | null) => void;
 }
 
-/** A moment in the past that every table is read at. */
+/** Selects the past timestamp at which all tables are read. */
 export function AsOfPicker({ value, onChange }: AsOfPickerProps) {
   return (
     <AntTheme>
       <div className="range-filter">
         <div className="range-part">
-          <span className="sm t2">Read every table as it was at</span>
+          <span className="sm t2">Read all tables as of</span>
           <DatePicker
             showTime
             aria-label="As of"

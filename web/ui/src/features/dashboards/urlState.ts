@@ -4,9 +4,9 @@ import { dayOf, isDay } from './days.ts';
 export type Choices = Record<string, FilterChoice>;
 
 const PREFIX = 'f.';
-/** Between the bounds of a range in the address. */
+/** Separates the bounds of a range in the URL. */
 const BETWEEN = '..';
-/** How a chosen null, a chosen empty text, and a text that looks like one of these are written in the address. */
+/** URL encodings of null and of the empty string, and the escape for a value that looks like either. */
 const NULL = '\\N';
 const EMPTY = '\\0';
 const LITERAL = '\\=';
@@ -22,22 +22,24 @@ const writeValue = (value: string | null) => {
   return value === NULL || value === EMPTY || value.startsWith(LITERAL) ? LITERAL + value : value;
 };
 
-/** Whether a choice narrows anything. */
+/** Whether a filter value restricts any rows. */
 export const isSet = (choice: FilterChoice | undefined) =>
   choice !== undefined && ((choice.values?.length ?? 0) > 0 || choice.min != null || choice.max != null);
 
-/** What the address of a dashboard asks for. */
+/** The dashboard state that is encoded in the URL. */
 export interface Address {
-  /** By filter. One that was cleared in spite of its default is there and empty, so that the server knows. */
+  /**
+   * Values by filter name. A cleared filter that has a default is present but empty, to override the default.
+   */
   choices: Choices;
-  /** A moment that every table is read at, as ISO 8601; null is now. */
+  /** The ISO 8601 timestamp at which all tables are read; null for the current data. */
   asOf: string | null;
-  /** What the address says and cannot mean, in words, and under which names. */
+  /** A message for each invalid URL parameter; `invalidKeys` has the parameter names. */
   problems: string[];
   wrong: string[];
 }
 
-/** Reads the address; what it says wrongly is left out and named. */
+/** Parses the URL. Invalid parameters are ignored and reported. */
 export function readAddress(filters: FilterSpec[], search: URLSearchParams): Address {
   const address: Address = { choices: {}, asOf: null, problems: [], wrong: [] };
   const refuse = (key: string, problem: string) => {
@@ -46,14 +48,14 @@ export function readAddress(filters: FilterSpec[], search: URLSearchParams): Add
   };
   const asOf = search.get('asof');
   if (asOf && Number.isNaN(Date.parse(asOf)))
-    refuse('asof', `“${asOf}” is no time, so this is the newest data.`);
+    refuse('asof', `“${asOf}” is not a valid timestamp, so the latest data is shown.`);
   else if (asOf) address.asOf = new Date(asOf).toISOString();
   for (const filter of filters) {
     const key = PREFIX + filter.name;
     const given = search.getAll(key);
     const choice = given.length === 0 ? filter.default : parse(filter, given);
     const wrong = choice && wrongBound(filter, choice);
-    if (wrong) refuse(key, `${filter.title ?? filter.name}: “${wrong}” is no ${boundName(filter)}.`);
+    if (wrong) refuse(key, `${filter.title ?? filter.name}: “${wrong}” is not a valid ${boundName(filter)}.`);
     else if (choice && isSet(choice)) address.choices[filter.name] = choice;
     else if (isSet(filter.default ?? undefined)) address.choices[filter.name] = {};
   }
@@ -65,7 +67,7 @@ export function readAddress(filters: FilterSpec[], search: URLSearchParams): Add
   return address;
 }
 
-const boundName = (filter: FilterSpec) => (filter.type === 'DateRange' ? 'day' : 'number');
+const boundName = (filter: FilterSpec) => (filter.type === 'DateRange' ? 'date' : 'number');
 
 function wrongBound(filter: FilterSpec, choice: FilterChoice): string | undefined {
   const isRight = (text: string) =>
@@ -79,7 +81,10 @@ function parse(filter: FilterSpec, given: string[]): FilterChoice {
   return { ...(min && { min }), ...(max && { max }) };
 }
 
-/** The address with one filter changed; undefined or empty means all, also where the default says otherwise. */
+/**
+ * Returns the URL parameters with one filter changed. An undefined or empty value clears it, overriding its
+ * default.
+ */
 export function writeChoice(
   search: URLSearchParams,
   filter: FilterSpec,
@@ -98,12 +103,14 @@ export function writeChoice(
   return next;
 }
 
-/** Whether two choices let the same rows pass. */
+/** Whether two filter values are equal. */
 export const isSameChoice = (a: FilterChoice | undefined, b: FilterChoice | undefined) =>
   JSON.stringify([a?.values ?? [], a?.min ?? null, a?.max ?? null]) ===
   JSON.stringify([b?.values ?? [], b?.min ?? null, b?.max ?? null]);
 
-/** What one chart is narrowed by: everything but what it ignores, with the days that relative ones mean today. */
+/**
+ * Returns the filter values that apply to a chart, without those it ignores and with relative dates resolved.
+ */
 export function choicesFor(choices: Choices, ignored: string[] | undefined): Choices {
   const day = (text: string | null | undefined) => (text == null ? text : dayOf(text));
   return Object.fromEntries(

@@ -5,23 +5,23 @@ import type { ChartData, ChartSpec } from '../../api/types.ts';
 import { rowsToRender } from '../charts/data.ts';
 import { type Choices, choicesFor, isSet } from './urlState.ts';
 
-/** What a page asks its charts for. */
+/** The dashboard state that determines the data of its charts. */
 export interface Asked {
   slug: string;
   choices: Choices;
   asOf: string | null;
-  /** Grows when the reader asks for a run past the cache. */
+  /** Incremented each time the user requests a refresh that bypasses the cache. */
   refresh: number;
   everySeconds: number;
 }
 
 export interface ChartAnswer {
   data: ChartData;
-  /** From asking to having it, as the browser saw it. */
+  /** The request latency, as measured in the browser. */
   fetchMillis: number;
 }
 
-/** The key of a chart's data; the same for every page that asks the same. */
+/** The cache key of a chart's data, shared by all pages that make the same request. */
 export const chartKey = (slug: string, chart: string, choices: Choices, asOf: string | null) => [
   'chart',
   slug,
@@ -30,7 +30,7 @@ export const chartKey = (slug: string, chart: string, choices: Choices, asOf: st
   asOf,
 ];
 
-/** How the data of one chart is asked for, and under which key it is kept. */
+/** Returns the query options (cache key and fetch function) for the data of one chart. */
 export function chartQuery(chart: ChartSpec, asked: Asked, refresh: () => boolean = () => false) {
   const choices = choicesFor(asked.choices, chart.ignoreFilters);
   return {
@@ -57,7 +57,7 @@ export const loadRowsFile = (type: 'CSV' | 'Excel', chart: ChartSpec, { slug, ch
     ...(asOf && { asOf }),
   });
 
-/** The data of one chart. While other filters are being asked for, the last good answer stays. */
+/** Loads the data of one chart. The previous result remains while a request with new filters is pending. */
 export function useChartData(chart: ChartSpec, asked: Asked) {
   const refreshed = useRef(asked.refresh);
   const { queryFn, ...rest } = chartQuery(chart, asked, () => asked.refresh !== refreshed.current);
@@ -73,12 +73,12 @@ export function useChartData(chart: ChartSpec, asked: Asked) {
   });
 }
 
-/** The chart without the page's filters, to compare with; asked for only when there are filters that matter. */
+/** Loads a chart's data without the dashboard filters, for comparison. Runs only if a filter applies. */
 export function useUnfiltered(chart: ChartSpec, asked: Asked): ChartData | undefined {
   const comparable = ['TimeSeries', 'Line', 'BigNumber'].includes(chart.type) && !chart.encoding?.compare;
   const own = choicesFor(asked.choices, chart.ignoreFilters);
   const wanted = comparable && Object.values(own).some(isSet);
-  // Named and empty, because the server would put the default of an absent one.
+  // Send each filter as empty, because the server applies the default of an absent filter.
   const none = Object.fromEntries(Object.keys(own).map((name) => [name, {}]));
   const query = useQuery({
     queryKey: [...chartKey(asked.slug, chart.name, none, asked.asOf), asked.refresh],

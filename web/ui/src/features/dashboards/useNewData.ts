@@ -6,7 +6,7 @@ import type { ChartData } from '../../api/types.ts';
 const EVERY_MILLIS = 30_000;
 const TABLES_MAX = 10;
 
-/** The tables that charts have read, each with the newest moment that one of them shows. */
+/** Returns the tables that the charts read, each with the newest commit time that any chart shows. */
 export function tablesRead(answers: ChartData[]): Map<string, number> {
   const tables = new Map<string, number>();
   for (const { name, committedEpochMillis: at } of answers.flatMap((answer) => answer.stats.tables)) {
@@ -16,8 +16,8 @@ export function tablesRead(answers: ChartData[]): Map<string, number> {
 }
 
 /**
- * Has the charts of an open dashboard asked again once one of their tables has a newer snapshot. Only its snapshots
- * are looked at, so that a table that does not change costs no query. Off while the page is not seen.
+ * Reloads the charts of an open dashboard when one of their tables has a newer snapshot. Polls only snapshot
+ * lists, so an unchanged table costs no query. Pauses while the page is hidden.
  */
 export function useNewData(slug: string, answers: ChartData[], on: boolean) {
   const client = useQueryClient();

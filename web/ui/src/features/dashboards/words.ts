@@ -6,7 +6,7 @@ import { type Choices, isSet } from './urlState.ts';
 const NAMES_SHOWN = 3;
 const MIDNIGHT = /^\d{4}-\d{2}-\d{2}[ T]00:00:00$/;
 
-/** A chosen value as people read it: an empty text can be seen, midnight is a day. */
+/** Formats a filter value for display: blank strings are quoted, and midnight is shown as a date. */
 export function valueWords(value: string | null): string {
   if (value === null) return 'null';
   if (value.trim() === '') return `'${value}'`;
@@ -14,7 +14,7 @@ export function valueWords(value: string | null): string {
   return time === null ? value : dataTime(time);
 }
 
-/** A choice in a few words, for its button. */
+/** Summarizes a filter's value for its button. */
 export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined): string {
   if (!choice || !isSet(choice)) return 'Any';
   if (filter.type === 'Values') {
@@ -34,7 +34,7 @@ export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined)
   return min != null ? `from ${write(min)}` : `up to ${write(max ?? '')}`;
 }
 
-/** `Origin ORD and Distance over 4,000`, for the words of an empty card. */
+/** Describes the active filters for the message of an empty card: `Origin ORD and Distance from 4,000`. */
 export function describeChoices(filters: FilterSpec[], choices: Choices): string {
   return filters
     .filter((filter) => isSet(choices[filter.name]))

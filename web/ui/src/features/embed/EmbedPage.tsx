@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { askAsGuest } from '../../api/client.ts';
 import { DashboardPage } from '../dashboards/DashboardPage.tsx';
 
-/** One dashboard in the frame of another site, for whoever has its token. */
+/** A dashboard embedded in another site, authenticated by a guest token. */
 export function EmbedPage({ slug, token }: { slug: string; token: string }) {
-  // Before the first call, which the page below makes.
+  // Set the token during the first render, before the dashboard page makes any request.
   useState(() => askAsGuest(token));
   return (
     <main id="main" className="embedded">

@@ -14,7 +14,7 @@ import './home.css';
 const ICONS: Record<string, typeof Table> = { dashboard: LayoutDashboard, notebook: NotebookPen };
 const RECENT_ROWS = 8;
 
-/** Back to work: what changed, what is liked, what needs somebody. */
+/** The home page: recent items, favorites and items that need attention. */
 export function HomePage() {
   const home = useQuery({ queryKey: ['home'], queryFn: loadHome });
   const session = useSession();
@@ -48,9 +48,9 @@ function HomeView({ home }: { home: Home }) {
         </div>
         {home.recent.length === 0 && (
           <p className="note mut">
-            {home.tables > 0 ? 'Nothing was opened yet. ' : 'There is no table yet. '}
+            {home.tables > 0 ? 'No recent items. ' : 'No tables yet. '}
             {home.tables > 0 ? (
-              <Link href="/sql/new">Ask a first question</Link>
+              <Link href="/sql/new">Write a query</Link>
             ) : (
               <code className="mono">./weir up -f examples/flights</code>
             )}
@@ -62,7 +62,7 @@ function HomeView({ home }: { home: Home }) {
         {home.attention.length > 0 && (
           <section className="card">
             <div className="card-head">
-              <h2>Needs you</h2>
+              <h2>Needs attention</h2>
             </div>
             {home.attention.map((item) => (
               <Link key={item.title + item.link} href={item.link} className="home-item">
@@ -76,9 +76,9 @@ function HomeView({ home }: { home: Home }) {
         )}
         <section className="card">
           <div className="card-head">
-            <h2>Favourites</h2>
+            <h2>Favorites</h2>
           </div>
-          {home.favourites.length === 0 && <p className="note mut">Star a dashboard to keep it here.</p>}
+          {home.favourites.length === 0 && <p className="note mut">Star a dashboard to list it here.</p>}
           <Items items={home.favourites} />
         </section>
         <section className="card">
@@ -89,7 +89,7 @@ function HomeView({ home }: { home: Home }) {
             New query <kbd>g s</kbd>
           </Link>
           <Link href="/catalog" className="home-item">
-            Look through {home.tables} {home.tables === 1 ? 'table' : 'tables'} <kbd>g c</kbd>
+            Browse {home.tables} {home.tables === 1 ? 'table' : 'tables'} <kbd>g c</kbd>
           </Link>
         </section>
       </div>

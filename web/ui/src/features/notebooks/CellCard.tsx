@@ -39,53 +39,52 @@ import { OpenDraft } from './useDraft.ts';
 
 const CodeEditor = lazy(() => import('./CodeEditor.tsx').then((m) => ({ default: m.CodeEditor })));
 
-/** What can be done to cells; each is named. */
+/** The actions on cells. Each takes the name of the cell. */
 export interface CellActions {
   select: (name: string) => void;
   run: (name: string) => void;
-  /** Leaves it to the workers. */
+  /** Runs the cell in the background, on a worker. */
   runLater: (name: string) => void;
   cancelRun: (run: CellProgress) => void;
   runOn: (name: string) => void;
-  /** Shows what people say about it, or hides that. */
+  /** Shows or hides the comments of the cell. */
   comment: (name: string) => void;
-  /** Runs it and goes to the next cell. */
+  /** Runs the cell and focuses the next one. */
   next: (name: string) => void;
   edit: (name: string, point?: Point) => void;
   leave: (name: string) => void;
   rename: (name: string, wanted: string) => void;
-  /** One place up (-1) or down (1). */
+  /** Moves the cell up (-1) or down (1). */
   step: (name: string, by: number) => void;
-  /** To the place of another cell. */
+  /** Moves the cell above or below another cell. */
   drop: (name: string, target: string, below: boolean) => void;
   duplicate: (name: string) => void;
   remove: (name: string) => void;
 }
 
-/** The notebook with the values that the reader has set. Apart from the cells, so that typing draws only one anew. */
+/** The notebook with the user's parameter values. A context, so that typing re-renders only one cell. */
 export const AskedNotebook = createContext<NotebookSpec | null>(null);
 
 interface CellProps {
   slug: string;
   cell: NotebookCell;
-  /** Whether it may be changed. */
   editable: boolean;
   editing: { point: Point | null } | null;
   failure: WeirError | undefined;
-  /** Its run in the background: the last one, when that has not succeeded. */
+  /** The latest background run of the cell, unless it succeeded. */
   run: CellProgress | undefined;
-  /** Why it was not left to the workers. */
+  /** The error from submitting a background run, if any. */
   refused: unknown;
-  /** Others who are at this cell. */
+  /** Other users whose focus is on this cell. */
   people: Person[];
-  /** What people say about it. */
+  /** The comment threads on this cell. */
   threads: Thread[];
-  /** Whether that is shown. */
+  /** Whether the comments are shown. */
   commenting: boolean;
   act: CellActions;
 }
 
-/** One cell of a notebook: text, a statement with its result, or a chart. */
+/** One notebook cell: Markdown text, a query with its result, or a chart. */
 export const CellCard = memo(function CellCard(props: CellProps) {
   const { cell, editable, act } = props;
   const { name } = cell;
@@ -104,7 +103,7 @@ export const CellCard = memo(function CellCard(props: CellProps) {
       id={name}
       className={`cell ${cell.type === 'Text' ? 'text' : 'card'}`}
       aria-label={cellTitle(cell)}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: its keys move, run and edit it.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the cell is moved, run and edited with the keyboard.
       tabIndex={0}
       onFocus={() => act.select(name)}
       onKeyDown={onKey}
@@ -127,7 +126,7 @@ export const CellCard = memo(function CellCard(props: CellProps) {
   );
 });
 
-/** Shows the comments, and how many threads are open. */
+/** Toggles the comments and shows the number of open threads. */
 function CommentButton({ cell, threads, commenting, act }: CellProps) {
   const open = openOnes(threads).length;
   const label = open > 0 ? `${open} comments on ${cell.name}` : `Comment on ${cell.name}`;
@@ -146,7 +145,7 @@ function CommentButton({ cell, threads, commenting, act }: CellProps) {
   );
 }
 
-/** The handle to drag a cell by, and its menu. */
+/** The drag handle and menu of a cell. */
 function CellTools({ cell, act }: CellProps) {
   const { name } = cell;
   const icon = (Icon: typeof Play) => <Icon size={14} aria-hidden="true" />;
@@ -170,14 +169,14 @@ function CellTools({ cell, act }: CellProps) {
           { label: 'Remove', icon: icon(Trash2), keys: 'd d', run: () => act.remove(name) },
         ]}
       />
-      <span className="grip" title="Drag to move (Alt and arrows)" {...dragHandle(name)}>
+      <span className="grip" title="Drag to move (Alt+arrow keys)" {...dragHandle(name)}>
         <GripVertical size={14} aria-hidden="true" />
       </span>
     </>
   );
 }
 
-/** Its name, to be written on: other cells read it by that. */
+/** The editable name of a cell, by which other cells reference it. */
 function CellName({ cell, editable, act }: CellProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
@@ -191,14 +190,14 @@ function CellName({ cell, editable, act }: CellProps) {
       <input
         className="title-input mono"
         aria-label={`Name of ${cell.name}`}
-        title={`Other cells read it as ${cell.name.replaceAll('-', '_')}`}
+        title={`Other cells reference it as ${cell.name.replaceAll('-', '_')}`}
         value={typed ?? cell.name}
         onChange={(event) => setTyped(event.target.value)}
         maxLength={63}
         size={Math.max(8, cell.name.length)}
         onBlur={commit}
         onKeyDown={(event) => {
-          // The focus stays here: elsewhere, the next letters would be shortcuts.
+          // Keep the focus in the input; elsewhere, further keystrokes would trigger shortcuts.
           if (event.key === 'Enter') commit();
           else if (event.key === 'Escape') setTyped(null);
         }}
@@ -228,13 +227,17 @@ function TextCell(props: CellProps) {
         {editable && <CellTools {...props} />}
       </div>
       <Clickable on={editable} onPoint={(point) => act.edit(cell.name, point)}>
-        {text.trim() ? <Markdown text={text} /> : <p className="mut">Empty. Enter or a click writes here.</p>}
+        {text.trim() ? (
+          <Markdown text={text} />
+        ) : (
+          <p className="mut">Empty cell. Click or press Enter to edit.</p>
+        )}
       </Clickable>
     </>
   );
 }
 
-/** Begins to write where it is clicked; Enter on the cell does the same. */
+/** Starts editing at the clicked position. Enter on the cell also starts editing. */
 function Clickable({
   on,
   onPoint,
@@ -246,8 +249,8 @@ function Clickable({
 }) {
   if (!on) return children;
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the cell around it hears Enter.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the cell around it hears Enter.
+    // biome-ignore lint/a11y/noStaticElementInteractions: the enclosing cell handles Enter.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the enclosing cell handles Enter.
     <div
       className="writable"
       onClick={(event) => {
@@ -281,7 +284,7 @@ function Editing({ kind, slug, cell, editing, label, error, catalog, act, onRun 
     <Suspense fallback={shown}>
       <CodeEditor
         kind={kind}
-        label={`${label}. Esc leaves it.`}
+        label={`${label}. Press Esc to leave the editor.`}
         text={text}
         point={editing.point}
         catalog={catalog}
@@ -295,7 +298,7 @@ function Editing({ kind, slug, cell, editing, label, error, catalog, act, onRun 
   );
 }
 
-/** How far a cell is that workers run, for everybody who writes the notebook. */
+/** Shows the progress of a background run to all editors of the notebook. */
 function BackgroundState({ run, act }: { run: CellProgress; act: CellActions }) {
   const { principal, admin } = useSession().data ?? {};
   const own = run.principal === principal;
@@ -303,8 +306,8 @@ function BackgroundState({ run, act }: { run: CellProgress; act: CellActions }) 
   const words = run.state === 'QUEUED' ? ['Waiting for a worker'] : [known, run.message];
   return (
     <>
-      <span className="sm mut tn" role="status" title="It goes on when this page is closed.">
-        {[own ? 'In the background' : `${run.principal} runs it`, ...words].filter(Boolean).join(' · ')}
+      <span className="sm mut tn" role="status" title="Keeps running if you close this page.">
+        {[own ? 'In the background' : `Started by ${run.principal}`, ...words].filter(Boolean).join(' · ')}
       </span>
       {(own || admin) && (
         <button type="button" className="btn small" onClick={() => act.cancelRun(run)}>
@@ -316,7 +319,7 @@ function BackgroundState({ run, act }: { run: CellProgress; act: CellActions }) 
   );
 }
 
-/** When a result is from and of what data, or how far the next one is. */
+/** Shows the run time and snapshot of a result, or the progress of a running query. */
 function RunState({ slug, cell, run, act }: CellProps) {
   const client = useQueryClient();
   const asked = useContext(AskedNotebook);
@@ -350,7 +353,7 @@ function Ran({ result, stale }: { result: CellResult; stale: boolean }) {
       {stale ? (
         <span
           className="tag warn"
-          title="It, a cell that it reads or a parameter was changed since. Run it again."
+          title="This cell, a cell that it reads or a parameter has changed. Run it again."
         >
           <Clock size={12} aria-hidden="true" />
           out of date
@@ -359,7 +362,7 @@ function Ran({ result, stale }: { result: CellResult; stale: boolean }) {
         <CircleCheck size={14} className="ok" aria-hidden="true" />
       )}
       {when} · {duration(stats.totalMicros / 1000)} · {stats.cacheHit ? 'cache' : bytes(stats.bytesRead)}
-      {snapshot > 0 && <span className="wide-only"> · data of {dateTime(snapshot)}</span>}
+      {snapshot > 0 && <span className="wide-only"> · data as of {dateTime(snapshot)}</span>}
     </span>
   );
 }
@@ -369,7 +372,7 @@ function RunButton({ name, busy, act }: { name: string; busy: boolean; act: Cell
     <button
       type="button"
       className="btn small"
-      title="Run (Ctrl Enter), run and go on (Shift Enter)"
+      title="Run (Ctrl Enter), run and go to the next cell (Shift Enter)"
       disabled={busy}
       onClick={() => act.run(name)}
     >
@@ -380,14 +383,14 @@ function RunButton({ name, busy, act }: { name: string; busy: boolean; act: Cell
   );
 }
 
-/** The way to the rows that the notebook does not show: workers keep all of them for a week. */
+/** Links to the full result of a background run, which is retained for a week. */
 function AllRows({ result: { status, rows } }: { result: CellResult }) {
   const open = useOpenJob();
   const own = useSession().data?.principal === status.principal;
   if (!own || !status.id.startsWith('job-') || status.stats.rowsReturned <= rows.length) return null;
   return (
     <p className="note mut">
-      The first {exact(rows.length)} rows.{' '}
+      Showing the first {exact(rows.length)} rows.{' '}
       <button type="button" className="btn small" onClick={() => void open(status.id)}>
         All {exact(status.stats.rowsReturned)}
       </button>
@@ -438,7 +441,7 @@ function QueryCell(props: CellProps) {
   );
 }
 
-/** With completion of tables, and of the cells above as tables. */
+/** The SQL editor of a cell. Completes catalog tables and the query cells above. */
 function StatementEditor(props: CellProps & { editing: { point: Point | null }; error: WeirError | null }) {
   const { slug, cell, act } = props;
   const client = useQueryClient();
@@ -491,7 +494,9 @@ function ChartCell(props: CellProps) {
         {query.data ? (
           <ResultChart spec={{ ...cell.chart, name: cell.name }} result={query.data} notebook={asked} />
         ) : (
-          <p className="note mut">{query.isFetching ? `Running ${source}.` : `Run ${source} to see it.`}</p>
+          <p className="note mut">
+            {query.isFetching ? `Running ${source}.` : `Run ${source} to see the chart.`}
+          </p>
         )}
       </div>
       {query.error && !query.isFetching && <ErrorNote error={query.error} />}

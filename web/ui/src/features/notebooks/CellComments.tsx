@@ -23,7 +23,7 @@ interface CellCommentsProps {
   focused?: boolean;
 }
 
-/** What people say about a cell, and a place to say more. */
+/** The comment threads of a cell, and a form to start another. */
 export function CellComments({ slug, cell, threads, focused = false }: CellCommentsProps) {
   const [settled, setSettled] = useState(false);
   const open = openOnes(threads);
@@ -64,11 +64,11 @@ function ThreadView({ slug, thread: { first, answers } }: { slug: string; thread
           disabled={resolve.isPending}
           onClick={() => resolve.mutate()}
         >
-          {isResolved ? 'Open again' : 'Resolve'}
+          {isResolved ? 'Reopen' : 'Resolve'}
         </button>
       </div>
       {!isResolved && (
-        <CommentBox slug={slug} to={{ thread: first.id }} label={`Answer ${first.author}`} button="Answer" />
+        <CommentBox slug={slug} to={{ thread: first.id }} label={`Reply to ${first.author}`} button="Reply" />
       )}
     </div>
   );
@@ -81,7 +81,7 @@ function CommentView({ slug, comment }: { slug: string; comment: Comment }) {
     mutationFn: () => deleteNotebookComment(slug, id),
     onSettled: () => client.invalidateQueries({ queryKey: commentsKey(slug) }),
   });
-  const what = id === thread ? 'Delete the thread' : 'Delete the answer';
+  const what = id === thread ? 'Delete the thread' : 'Delete the reply';
   return (
     <div className="comment">
       <p className="row sm">
@@ -125,7 +125,7 @@ interface CommentBoxProps {
   focused?: boolean;
 }
 
-/** A text to be sent. Behind an `@` it proposes who may see the notebook. */
+/** The form for a comment or reply. After `@`, it suggests users who can view the notebook. */
 function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
   const client = useQueryClient();
   const box = useRef<HTMLTextAreaElement>(null);
@@ -170,7 +170,7 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
         ref={box}
         className="field"
         aria-label={label}
-        placeholder={`${label}. @name asks somebody to look.`}
+        placeholder={`${label}. Use @name to mention a user.`}
         rows={text ? 3 : 1}
         maxLength={LETTERS_MAX}
         value={text}
@@ -190,7 +190,7 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
         }}
       />
       {proposed.length > 0 && (
-        <ul className="comment-people" aria-label="People">
+        <ul className="comment-people" aria-label="Users">
           {proposed.map(({ name, displayName }) => (
             <li key={name}>
               <button type="button" className="btn small" onClick={() => take(name)}>

@@ -18,13 +18,13 @@ interface ChartDialogProps {
   spec: NotebookSpec;
   chart: CellChart;
   isNew: boolean;
-  /** Query cells that it can draw. */
+  /** The query cells that the chart can use as its source. */
   queries: string[];
   onDone: (chart: CellChart) => void;
   onClose: () => void;
 }
 
-/** How the result of a query cell is drawn, with the picture beside. */
+/** Configures the chart of a query cell's result, with a preview. */
 export function ChartDialog({
   slug,
   spec,
@@ -47,10 +47,10 @@ export function ChartDialog({
 
   const missing = !result.data && !result.isFetching && !result.error;
   useEffect(() => {
-    // What goes wrong is shown from the result.
+    // Errors are displayed from `result.error`.
     if (missing) void runCell(client, slug, spec, chart.query).catch(() => {});
   }, [missing, client, slug, spec, chart.query]);
-  // The first picture is the one that suits the columns.
+  // Until the user chooses a chart type, suggest one from the columns.
   useEffect(() => {
     if (chosen || !columns) return;
     const now = shapeOf(columns);
@@ -66,7 +66,7 @@ export function ChartDialog({
       <div className="builder">
         <div className="builder-side scroll">
           <fieldset>
-            <legend>Of the cell</legend>
+            <legend>Source cell</legend>
             <select
               className="field"
               aria-label="Cell"
@@ -82,7 +82,7 @@ export function ChartDialog({
             </select>
             <input
               className="field"
-              aria-label="Title of the chart"
+              aria-label="Chart title"
               placeholder="Title"
               maxLength={200}
               value={chart.title ?? ''}
@@ -108,7 +108,7 @@ export function ChartDialog({
           Cancel
         </button>
         <button type="button" className="btn primary" onClick={() => onDone(chart)}>
-          {isNew ? 'Add the chart' : 'Done'}
+          {isNew ? 'Add chart' : 'Done'}
         </button>
       </div>
     </Dialog>

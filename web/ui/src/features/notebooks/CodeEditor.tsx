@@ -12,7 +12,7 @@ import { createEditor, look, setCatalog, showError } from '../console/editorSetu
 import { ALL_LETTERS_MAX, LETTERS_MAX, lettersOf } from './notebook.ts';
 import { OpenDraft } from './useDraft.ts';
 
-/** Where somebody clicked to begin. */
+/** The screen position of the click that started editing. */
 export interface Point {
   x: number;
   y: number;
@@ -26,7 +26,7 @@ interface CodeEditorProps {
   catalog?: Catalog | undefined;
   error?: WeirError | null;
   onRun: () => void;
-  /** Runs it and goes on to the next cell. */
+  /** Runs the cell and focuses the next one. */
   onNext: () => void;
   onLeave: () => void;
   onCancel: () => void;
@@ -42,23 +42,23 @@ const proseEditor = (parent: HTMLElement, doc: string, more: Extension) =>
         drawSelection(),
         EditorView.lineWrapping,
         look,
-        placeholder('Write Markdown. Esc shows it.'),
+        placeholder('Write Markdown. Press Esc to render it.'),
         keymap.of(defaultKeymap),
       ],
     }),
   });
 
-/** Why a cell may not grow to so many characters; null: it may, or it does not grow. */
+/** Returns why a cell cannot grow to `next` characters; null if it can, or if it is not growing. */
 function tooLong(next: number, now: number, spec: NotebookSpec | null): string | null {
   if (next <= now) return null;
   if (next > LETTERS_MAX)
-    return `a cell holds ${exact(LETTERS_MAX)} characters, and this would be ${exact(next)}.`;
+    return `a cell is limited to ${exact(LETTERS_MAX)} characters, and this one would have ${exact(next)}.`;
   const all = (spec ? lettersOf(spec) : 0) + next - now;
   if (all <= ALL_LETTERS_MAX) return null;
-  return `a notebook holds ${exact(ALL_LETTERS_MAX)} characters, and this would be ${exact(all)}.`;
+  return `a notebook is limited to ${exact(ALL_LETTERS_MAX)} characters, and this one would have ${exact(all)}.`;
 }
 
-/** Writes one cell. It is as high as its text. */
+/** The collaborative editor of one cell. Its height follows its content. */
 export function CodeEditor(props: CodeEditorProps) {
   const { kind, text, catalog, error } = props;
   const box = useRef<HTMLDivElement>(null);
@@ -88,11 +88,12 @@ export function CodeEditor(props: CodeEditorProps) {
           },
         },
       ]),
-      // One undo for the whole notebook, of what this page did.
+      // One undo history for the whole notebook, limited to this page's own changes.
       keymap.of(yUndoManagerKeymap),
       yCollab(text, draft.awareness, { undoManager: draft.undoing }),
       EditorState.changeFilter.of((change) => {
-        // A moved cursor changes no text: the last refusal stays visible. What others wrote is in the text already.
+        // Always allow cursor moves, which leave the last error visible, and remote changes, which are
+        // already applied.
         if (!change.docChanged || change.annotation(ySyncAnnotation)) return true;
         const reason = tooLong(change.newDoc.length, change.startState.doc.length, draft.read().spec);
         setRefused(reason);
@@ -133,7 +134,7 @@ export function CodeEditor(props: CodeEditorProps) {
       <div ref={box} className={`cell-editor ${kind === 'Text' ? 'prose' : ''}`} />
       {refused !== null && (
         <p className="note bad" role="alert">
-          Not taken: {refused} Load data into a table instead.
+          Change rejected: {refused} Load data into a table instead.
         </p>
       )}
     </>

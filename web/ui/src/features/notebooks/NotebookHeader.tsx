@@ -8,7 +8,7 @@ import type { Draft, View } from './draft.ts';
 import { NotebookMenu } from './NotebookMenu.tsx';
 import { initialsOf, type Person } from './people.ts';
 
-/** The draft of a notebook, and what it is now. */
+/** The draft of a notebook and its current state. */
 export interface Writing {
   draft: Draft;
   view: View;
@@ -30,16 +30,16 @@ function RunTimes({ status }: { status: Notebook['status'] }) {
 interface HeaderProps {
   notebook: NotebookAnswer;
   spec: NotebookSpec;
-  /** Null where the notebook is only read. */
+  /** Null if the notebook is read-only. */
   writing: Writing | null;
-  /** Who else has it open. */
+  /** Other users who have the notebook open. */
   people: Person[];
   children: ReactNode;
 }
 
 const PEOPLE_SHOWN = 5;
 
-/** Who else is here. */
+/** The avatars of the other users who have the notebook open. */
 function People({ people }: { people: Person[] }) {
   if (people.length === 0) return null;
   const names = people.map(({ name }) => name).join(', ');
@@ -55,7 +55,7 @@ function People({ people }: { people: Person[] }) {
   );
 }
 
-/** The title, whether it is saved, and what can be done with the whole notebook. */
+/** The notebook's toolbar: title, save state, collaborators and actions. */
 export function NotebookHeader({ notebook, spec, writing, people, children }: HeaderProps) {
   const folders = (spec.folder ?? '').split('/').filter(Boolean);
   const managed = Object.keys(notebook.resource.metadata.annotations ?? {}).includes('weir.dev/managed-by');
@@ -111,11 +111,11 @@ export function NotebookHeader({ notebook, spec, writing, people, children }: He
             className="tag"
             title={
               managed
-                ? 'A file, Git or kubectl keeps this notebook. Change it there, or save a copy.'
-                : 'Ask its owner or an administrator, or save a copy.'
+                ? 'This notebook is managed by a file, Git or kubectl. Edit it there, or save a copy.'
+                : 'Ask its owner or an administrator for edit permission, or save a copy.'
             }
           >
-            {managed ? 'read-only, kept as a file' : `read-only, of ${notebook.owner}`}
+            {managed ? 'read-only, managed externally' : `read-only, owned by ${notebook.owner}`}
           </span>
           <span className="grow" />
         </>
@@ -132,13 +132,13 @@ export function NotebookHeader({ notebook, spec, writing, people, children }: He
   );
 }
 
-/** A notebook always has a title: an empty one is not taken. */
+/** Edits the title. An empty title is not applied. */
 function TitleInput({ title, onChange }: { title: string; onChange: (title: string) => void }) {
   const [empty, setEmpty] = useState<string | null>(null);
   return (
     <input
       className="title-input grow"
-      aria-label="Title of the notebook"
+      aria-label="Notebook title"
       value={empty ?? title}
       maxLength={200}
       onChange={({ target: { value } }) => {
@@ -156,8 +156,8 @@ function SaveState({ view: { online, saving, savedAt, error, storageFull } }: { 
     return <span className="tag warn">offline, not saved: keep this page open</span>;
   if (!online) {
     return (
-      <span className="tag warn" role="status" title="It is saved when the server answers again.">
-        {saving ? 'offline, kept in this browser' : 'offline'}
+      <span className="tag warn" role="status" title="Changes are saved when the server is reachable again.">
+        {saving ? 'offline, stored in this browser' : 'offline'}
       </span>
     );
   }
@@ -171,7 +171,7 @@ function SaveState({ view: { online, saving, savedAt, error, storageFull } }: { 
   );
 }
 
-/** Why something is not saved, and what became of changes that met those of others. */
+/** Shows save errors and the outcome of merge conflicts. */
 export function SaveNotes({ writing: { draft, view } }: { writing: Writing }) {
   return (
     <>
@@ -184,9 +184,9 @@ export function SaveNotes({ writing: { draft, view } }: { writing: Writing }) {
                 <span>
                   {view.saving
                     ? view.storageFull
-                      ? 'What you wrote is only on this page. Keep it open.'
-                      : 'What you wrote is kept in this browser.'
-                    : 'What you wrote is not lost. It becomes part of the stored notebook when this is right.'}
+                      ? 'Your changes exist only on this page. Keep it open.'
+                      : 'Your changes are stored in this browser.'
+                    : 'Your changes are not lost. They are saved to the notebook once this error is fixed.'}
                 </span>
                 <button type="button" className="btn small" onClick={draft.retry}>
                   Try again

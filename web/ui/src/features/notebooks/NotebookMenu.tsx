@@ -25,13 +25,13 @@ const NotebookVersions = lazy(() =>
 
 interface NotebookMenuProps {
   notebook: NotebookAnswer;
-  /** As it is on the page. */
+  /** The current spec, including unsaved changes. */
   spec: NotebookSpec;
-  /** Takes another text of it; null where it may only be read. */
+  /** Replaces the spec; null if the notebook is read-only. */
   change: ((spec: NotebookSpec) => void) | null;
 }
 
-/** What can be done with a whole notebook. */
+/** The actions on a notebook: duplicate, share, export and delete. */
 export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
   const { slug, resource } = notebook;
   const [open, setOpen] = useState<'share' | 'yaml' | 'versions' | 'delete' | null>(null);
@@ -39,7 +39,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
   const client = useQueryClient();
   const copy = useMutation({
     mutationFn: () => {
-      // A copy runs by itself only when somebody says so.
+      // A copy does not inherit the schedule or triggers.
       const { schedule: _, after: __, ...own } = spec;
       return saveNewNotebook(client, { ...own, title: `${spec.title} (copy)`.slice(0, 200) });
     },
@@ -65,7 +65,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
         </button>
       )}
       <Menu
-        label="Menu of this notebook"
+        label="Notebook menu"
         button={<Ellipsis size={16} aria-hidden="true" />}
         buttonClass="btn ghost icon"
         items={[

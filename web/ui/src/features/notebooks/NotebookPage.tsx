@@ -37,14 +37,14 @@ import '../builder/builder.css';
 import '../builder/editor.css';
 import './notebooks.css';
 
-/** How often the page looks whether the notebook has run. */
+/** Polling interval for the notebook's run status. */
 const REFETCH_MILLIS = 3000;
 const NOBODY: Person[] = [];
 const UNDO_MILLIS = 10_000;
 
 const ICONS = { Text: FileText, Query: Terminal, Chart: ChartLine };
 
-/** A notebook: written by those who may, and run by everybody. */
+/** A notebook. Editors can change it, and all viewers can run it. */
 export function NotebookPage({ slug }: { slug: string }) {
   const notebook = useQuery({
     queryKey: notebookKey(slug),
@@ -68,7 +68,7 @@ export function NotebookPage({ slug }: { slug: string }) {
   return <Joined notebook={notebook.data} session={session.data} />;
 }
 
-/** The notebook as everybody sees and writes it now; until the server has said that, as it is stored. */
+/** Shows the live, shared document, or the saved notebook until the live document has arrived. */
 function Joined({ notebook, session }: { notebook: NotebookAnswer; session: Session }) {
   const writing = useDraft(notebook.slug, session);
   const { draft, view } = writing;
@@ -85,7 +85,7 @@ function Joined({ notebook, session }: { notebook: NotebookAnswer; session: Sess
   );
 }
 
-/** The same functions all the time, which do what `actions` do now: cells are then drawn anew only when they change. */
+/** Returns stable wrappers around the latest `actions`, so that memoized cells do not re-render. */
 function useSame<T extends object>(actions: T): T {
   const latest = useRef(actions);
   latest.current = actions;
@@ -101,7 +101,7 @@ function useSame<T extends object>(actions: T): T {
   return same;
 }
 
-/** The values of the address (`?p.late_from=30`), so that a link shows what its sender sees. */
+/** Binds parameter values from the URL (`?p.late_from=30`), so that a link shows what its sender sees. */
 function useAsked(spec: NotebookSpec): [NotebookSpec, (name: string, value: string) => void] {
   const [search, setSearch] = useSearchParams();
   const asked = useMemo(
@@ -126,7 +126,7 @@ function useAsked(spec: NotebookSpec): [NotebookSpec, (name: string, value: stri
   return [asked, set];
 }
 
-/** The same empty list for most cells, which are then not drawn anew. */
+/** Returns the collaborators at a cell. The empty list is shared, so that memoized cells do not re-render. */
 function peopleAt(people: Person[], cell: string): Person[] {
   const here = people.filter((person) => person.cell === cell);
   return here.length > 0 ? here : NOBODY;
@@ -149,7 +149,7 @@ const focusCell = (name: string | undefined) =>
   requestAnimationFrame(() => name && document.getElementById(name)?.focus());
 
 interface ChartAsked {
-  /** Absent for a new one. */
+  /** The name of the chart cell; undefined for a new one. */
   name?: string;
   chart: NonNullable<NotebookCell['chart']>;
   at: number;
@@ -158,7 +158,7 @@ interface ChartAsked {
 interface NotebookViewProps {
   notebook: NotebookAnswer;
   spec: NotebookSpec;
-  /** Null where it is only read. */
+  /** Null if the notebook is read-only. */
   writing: Writing | null;
   people: Person[];
 }
@@ -178,7 +178,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
   const [chart, setChart] = useState<ChartAsked | null>(null);
   const [removed, setRemoved] = useState<string | null>(null);
   const change = (next: NotebookSpec, typed = false) => {
-    // Its way back is for the last step only.
+    // The undo toast applies only to the latest step.
     if (!typed) setRemoved(null);
     writing?.draft.change(next, typed);
   };
@@ -258,7 +258,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
   };
   const act = useSame(actions);
 
-  // A link to a cell, as search has them, and the home page where somebody is asked something.
+  // Focus the cell in the URL fragment, which links from search and from mentions use.
   useEffect(() => {
     focusCell(linkedCell());
   }, []);
@@ -274,7 +274,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
   const neighbour = (by: number) => focusCell(spec.cells[at + by]?.name);
   useHotkeys([
     { keys: 'j', does: 'Next cell', run: () => neighbour(1) },
-    { keys: 'k', does: 'Cell above', run: () => neighbour(at < 0 ? 1 : -1) },
+    { keys: 'k', does: 'Previous cell', run: () => neighbour(at < 0 ? 1 : -1) },
     { keys: 'c', does: 'Comment on the cell', run: () => selected && act.comment(selected) },
     { keys: 'ctrl+Enter', does: 'Run the cell', run: () => selected && act.run(selected) },
     ...(writing
@@ -284,7 +284,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
           { keys: 'd d', does: 'Remove the cell', run: () => selected && act.remove(selected) },
           { keys: 'ctrl+z', does: 'Undo', run: () => writing.view.undo?.() },
           { keys: 'ctrl+y', does: 'Redo', run: () => writing.view.redo?.() },
-          // It is saved as it is typed; the browser would offer to save the page.
+          // Changes are saved automatically; this only suppresses the browser's save dialog.
           { keys: 'ctrl+s', does: 'Save now', run: () => {}, inInputs: true },
         ]
       : []),
@@ -407,7 +407,7 @@ interface AddCellProps {
   onParameter: () => void;
 }
 
-/** What can come below a cell. */
+/** The buttons that insert a cell below another. */
 function AddCell({ full, last, canChart, onAdd, onParameter }: AddCellProps) {
   if (full) {
     return last ? <p className="add-cell last note mut">A notebook has at most {CELLS_MAX} cells.</p> : null;
@@ -417,7 +417,7 @@ function AddCell({ full, last, canChart, onAdd, onParameter }: AddCellProps) {
       type="button"
       className="btn small"
       disabled={disabled}
-      title={disabled ? 'A chart needs a query above it' : `Add ${words} here`}
+      title={disabled ? 'A chart requires a query cell above it' : `Add ${words} here`}
       onClick={run}
     >
       <Plus size={12} aria-hidden="true" />
@@ -425,7 +425,7 @@ function AddCell({ full, last, canChart, onAdd, onParameter }: AddCellProps) {
     </button>
   );
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset brings a frame.
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border.
     <div className={`add-cell ${last ? 'last' : ''}`} role="group" aria-label="Add a cell">
       {button('SQL', () => onAdd('Query'))}
       {button('Text', () => onAdd('Text'))}
@@ -435,7 +435,7 @@ function AddCell({ full, last, canChart, onAdd, onParameter }: AddCellProps) {
   );
 }
 
-/** Says for a while what is gone, with the way back. */
+/** A toast that reports a removed cell and offers undo. */
 function Removed({
   words,
   undo,

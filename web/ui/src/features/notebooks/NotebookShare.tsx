@@ -9,12 +9,12 @@ import { notebookKey } from './useDraft.ts';
 
 interface NotebookShareProps {
   notebook: NotebookAnswer;
-  /** As it is on the page. */
+  /** The current spec, including unsaved changes. */
   spec: NotebookSpec;
   onClose: () => void;
 }
 
-/** Who may see a notebook, and who writes it together with its owner. */
+/** Edits the roles that can view or edit a notebook. */
 export function NotebookShare({ notebook, spec, onClose }: NotebookShareProps) {
   const { slug, resource, owner, editable } = notebook;
   const client = useQueryClient();

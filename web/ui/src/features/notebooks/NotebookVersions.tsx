@@ -5,14 +5,14 @@ import { changesBetween } from './notebook.ts';
 
 interface NotebookVersionsProps {
   notebook: NotebookAnswer;
-  /** As it is on the page. */
+  /** The current spec, including unsaved changes. */
   spec: NotebookSpec;
-  /** Takes another text of it; null where it may only be read. */
+  /** Replaces the spec; null if the notebook is read-only. */
   change: ((spec: NotebookSpec) => void) | null;
   onClose: () => void;
 }
 
-/** The versions of a notebook. An old one is written over what is there, as one step that can be undone. */
+/** The version history of a notebook. Restoring a version is a single edit that can be undone. */
 export function NotebookVersions({ notebook, spec, change, onClose }: NotebookVersionsProps) {
   const { slug, version } = notebook;
   return (

@@ -11,7 +11,7 @@ import { Popover } from '../../ui/Popover.tsx';
 import { emptyNotebook, saveNewNotebook, storeNotebookFile } from './store.ts';
 import '../builder/editor.css';
 
-/** Every notebook, newest change first. */
+/** Lists notebooks, most recently updated first. */
 export function NotebooksPage() {
   const notebooks = useQuery({ queryKey: ['notebooks'], queryFn: listNotebooks });
   useEffect(() => {
@@ -45,7 +45,7 @@ export function NotebooksPage() {
         {notebooks.error && <ErrorNote error={notebooks.error} />}
         {notebooks.isPending && <Loading />}
         {notebooks.data && shown.length === 0 && (
-          <p className="mut">There is no notebook yet. “New notebook” makes the first one.</p>
+          <p className="mut">No notebooks yet. Click “New notebook” to create one.</p>
         )}
         {shown.length > 0 && (
           <section className="card scroll" aria-label="Notebooks">
@@ -55,7 +55,7 @@ export function NotebooksPage() {
                   <th>Title</th>
                   <th>Owner</th>
                   <th className="r">Cells</th>
-                  <th>Changed</th>
+                  <th>Updated</th>
                 </tr>
               </thead>
               <tbody>
@@ -100,7 +100,7 @@ function NewForm() {
       }}
     >
       <label>
-        <span className="sm t2">Its title</span>
+        <span className="sm t2">Title</span>
         <input
           className="field"
           required
@@ -118,7 +118,7 @@ function NewForm() {
   );
 }
 
-/** Makes a notebook of a YAML or Jupyter file. */
+/** Imports a notebook from a YAML or Jupyter file. */
 function UploadButton() {
   const input = useRef<HTMLInputElement>(null);
   const client = useQueryClient();
@@ -144,7 +144,7 @@ function UploadButton() {
       <button
         type="button"
         className="btn"
-        title="Make a notebook of a Jupyter or YAML file"
+        title="Import a notebook from a Jupyter or YAML file"
         disabled={store.isPending}
         onClick={() => input.current?.click()}
       >

@@ -7,7 +7,7 @@ import type { Parameter } from './notebook.ts';
 const TYPES: Parameter['type'][] = ['Text', 'Number', 'Date', 'Timestamp', 'Boolean'];
 const INPUTS = { Text: 'text', Number: 'number', Date: 'date', Timestamp: 'datetime-local', Boolean: 'text' };
 
-/** A time as the browser's input writes it. */
+/** Returns a parameter's value in the format of its HTML input. */
 const written = ({ type, default: value }: Parameter) =>
   type === 'Timestamp' ? (value ?? '').replace(' ', 'T').slice(0, 19) : (value ?? '');
 
@@ -17,7 +17,7 @@ interface ValueInputProps {
   onChange: (value: string) => void;
 }
 
-/** An input of the type of the parameter; empty is no value. */
+/** An input for the parameter's type. An empty input means no value. */
 function ValueInput({ label, parameter, onChange }: ValueInputProps) {
   const id = useId();
   const value = written(parameter);
@@ -47,10 +47,10 @@ function ValueInput({ label, parameter, onChange }: ValueInputProps) {
 }
 
 interface ParametersProps {
-  /** With the values that are set now. */
+  /** The notebook with the current parameter values. */
   asked: NotebookSpec;
   onValue: (name: string, value: string) => void;
-  /** Where they may be changed: what they are, with their defaults. */
+  /** The parameter definitions and their setter; null if the notebook is read-only. */
   edit: { parameters: Parameter[]; change: (parameters: Parameter[]) => void } | null;
 }
 
@@ -103,7 +103,7 @@ export function Parameters({ asked, onValue, edit }: ParametersProps) {
   );
 }
 
-/** A text under a name that is free. */
+/** Returns a new text parameter with a unique name. */
 export function newParameter(others: Parameter[]): Parameter {
   let i = 1;
   while (others.some((other) => other.name === `value_${i}`)) i++;
@@ -120,7 +120,7 @@ function ParameterForm({ parameter, onChange, onRemove }: ParameterFormProps) {
   return (
     <div className="save-form">
       <label>
-        <span className="sm t2">Name, which queries write behind $</span>
+        <span className="sm t2">Name (used in queries as $name)</span>
         <input
           className="field mono"
           defaultValue={parameter.name}
@@ -146,7 +146,7 @@ function ParameterForm({ parameter, onChange, onRemove }: ParameterFormProps) {
         </select>
       </label>
       <ValueInput
-        label={<span className="sm t2">At first</span>}
+        label={<span className="sm t2">Default</span>}
         parameter={parameter}
         onChange={(value) => onChange({ ...parameter, default: value || undefined })}
       />

@@ -24,7 +24,7 @@ const parametersOf = ({ values }: CellResult, notebook: NotebookSpec) =>
 /** A chart or table of a cell's result, which has only the first rows of a large query. */
 export function ResultChart({ spec, result, notebook }: ResultChartProps) {
   const { status } = result;
-  // Another user's query may see other rows, and must not run with this user's privileges unasked.
+  // Another user's query may see other rows, and must not run with this user's privileges without consent.
   const own = useSession().data?.principal === status.principal;
   const counted = useQuery({
     queryKey: ['notebook-row-count', status.id],

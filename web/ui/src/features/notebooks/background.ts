@@ -12,7 +12,7 @@ import type { CellProgress, NotebookSpec } from '../../api/types.ts';
 import { isShown, showResults, withCellsFor } from './results.ts';
 
 const REFETCH_MILLIS = 2000;
-/** Workers tell of a run every second. One that nobody tells of for so long is no longer shown. */
+/** Workers report progress every second. A run without a report for this long is no longer shown. */
 const SILENT_MILLIS = 15_000;
 
 type Heard = Record<string, CellProgress & { heardAt: number }>;
@@ -22,12 +22,12 @@ const heardKey = (slug: string) => ['notebook-heard', slug];
 
 async function showResult(client: QueryClient, slug: string, { cell, query }: CellProgress) {
   if (isShown(client, slug, cell, query)) return;
-  // Who misses it finds it when the notebook is opened again.
+  // If loading fails, the result appears when the notebook is reopened.
   const results = await loadNotebookResults(slug, cell).catch(() => []);
   showResults(client, slug, results);
 }
 
-/** Takes what a server or a worker tells of a cell that somebody runs. */
+/** Handles a progress event for a cell that any user is running. */
 export function hearRun(client: QueryClient, slug: string, run: CellProgress) {
   const heardAt = Date.now();
   const forget = (isOld: (last: Heard[string]) => boolean) =>
@@ -45,14 +45,14 @@ export function hearRun(client: QueryClient, slug: string, run: CellProgress) {
   if (run.state === 'SUCCEEDED') void showResult(client, slug, run);
 }
 
-/** Why a run in the background failed, unless the cell has given something since. */
+/** Returns the error of a failed background run, unless the cell has a newer result. */
 export function failureOfRun(run: CellProgress | undefined, resultFrom: number | undefined) {
   return run?.state === 'FAILED' && run.error && run.submittedEpochMillis > (resultFrom ?? 0)
     ? new WeirError(400, { ...run.error, queryId: run.error.queryId ?? run.query })
     : null;
 }
 
-/** Cells that workers run, by their names: own ones, and those of others who write the notebook. */
+/** Tracks background runs by cell name: the user's own and those of the notebook's other editors. */
 export function useBackground(slug: string, spec: NotebookSpec) {
   const client = useQueryClient();
   const own = useQuery({
@@ -85,7 +85,7 @@ export function useBackground(slug: string, spec: NotebookSpec) {
     await client.invalidateQueries({ queryKey: ownKey(slug) });
   };
   const cancel = async ({ query }: CellProgress) => {
-    // One that has just ended cannot be cancelled, which the list then shows.
+    // Cancelling fails if the run has just finished; the refreshed list shows that.
     await cancelQuery(query).catch(() => {});
     await client.invalidateQueries({ queryKey: ownKey(slug) });
   };

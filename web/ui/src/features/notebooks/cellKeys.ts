@@ -15,7 +15,7 @@ const notebooks = new WeakMap<QueryClient, Map<string, Keys>>();
 export const cellKey = (client: QueryClient, slug: string, name: string) =>
   notebooks.get(client)?.get(slug)?.byName.get(name) ?? name;
 
-/** Updates the keys from the id of each cell by its name. */
+/** Updates the keys, given the ID of each cell by name. */
 export function followCells(client: QueryClient, slug: string, ids: Map<string, string>) {
   const all = notebooks.get(client) ?? new Map<string, Keys>();
   notebooks.set(client, all);
@@ -25,7 +25,7 @@ export function followCells(client: QueryClient, slug: string, ids: Map<string, 
   const byName = new Map<string, string>();
   for (const [name, id] of ids) {
     if (!byId.has(id)) {
-      // When the server creates the document anew, every cell gets another id at once.
+      // When the server recreates the document, all cells get new IDs at once.
       const replaced = before.has(name) && !present.has(before.get(name));
       byId.set(id, replaced ? before.get(name) : taken.has(name) ? `${name}#${id}` : name);
     }

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { listNotebookComments } from '../../api/index.ts';
 import type { Comment } from '../../api/types.ts';
 
-/** What is said about one thing, the question first. */
+/** A comment and its replies. */
 export interface Thread {
   first: Comment;
   answers: Comment[];
@@ -15,7 +15,7 @@ export const commentsKey = (slug: string) => ['notebook-comments', slug];
 
 export const openOnes = (threads: Thread[]) => threads.filter(({ first }) => first.resolvedBy == null);
 
-/** Threads by the names of their cells. */
+/** Groups comments into threads, by cell name. */
 export function threadsOf(comments: Comment[]): Map<string, Thread[]> {
   const cells = new Map<string, Thread[]>();
   const threads = new Map<string, Thread>();
@@ -32,16 +32,16 @@ export function threadsOf(comments: Comment[]): Map<string, Thread[]> {
   return cells;
 }
 
-/** What people say about the cells of a notebook; the same empty list for all that have nothing. */
+/** Loads the comment threads of a notebook. Cells without comments share one empty list. */
 export function useComments(slug: string) {
   const { data } = useQuery({ queryKey: commentsKey(slug), queryFn: () => listNotebookComments(slug) });
   const threads = useMemo(() => threadsOf(data ?? []), [data]);
   return { threads, of: (cell: string) => threads.get(cell) ?? NONE, isLoaded: data !== undefined };
 }
 
-/** The part of a name that somebody is writing behind an `@`; null: none. */
+/** Returns the partial name after `@` that is being typed at the caret, or null. */
 export const nameAt = (text: string, caret: number) =>
   /(?:^|[^\p{L}\p{N}_.@-])@([\p{L}\p{N}_.-]*)$/u.exec(text.slice(0, caret))?.[1] ?? null;
 
-/** A text with what could be names behind an `@` apart from the rest. */
+/** Splits a comment into @mentions and the text between them. */
 export const partsOf = (text: string) => text.split(/(?<![\p{L}\p{N}_.@-])(@[\p{L}\p{N}_][\p{L}\p{N}_.-]*)/u);

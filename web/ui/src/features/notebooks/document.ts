@@ -9,14 +9,16 @@ type Fields = Record<string, unknown>;
 type Part = Y.Map<unknown>;
 type Named = { name: string };
 
-/** A longer text is compared line by line only, and one of more lines as a whole: that takes the square of their number. */
+/**
+ * Diffing is quadratic, so longer text is compared only by line, and text with more lines is replaced whole.
+ */
 const LETTERS_COMPARED_MAX = 5_000;
 const LINES_COMPARED_MAX = 2_000;
 
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** What has to be written instead of what, from top to bottom, places being those of the old text. */
+/** Returns the edits that turn the old text into the new, in order, with offsets into the old text. */
 export function differences(old: string, now: string) {
   const { index, remove, insert } = simpleDiffString(old, now);
   const removed = old.slice(index, index + remove);
@@ -38,7 +40,7 @@ export function differences(old: string, now: string) {
     });
 }
 
-/** Makes a text say something else, and leaves alone what stays: others may be writing there. */
+/** Updates a shared text with minimal edits, to preserve concurrent edits of the unchanged parts. */
 function rewrite(text: Y.Text, now: string) {
   let moved = 0;
   for (const { index, remove, insert } of differences(text.toString(), now)) {
@@ -48,7 +50,7 @@ function rewrite(text: Y.Text, now: string) {
   }
 }
 
-/** Makes a map say what an object says, and leaves alone what is the same. */
+/** Updates a shared map to match an object, leaving equal values untouched. */
 function put(map: Part, fields: Fields) {
   for (const key of [...map.keys()]) if (fields[key] === undefined) map.delete(key);
   for (const [key, value] of Object.entries(fields)) {
@@ -64,7 +66,7 @@ function put(map: Part, fields: Fields) {
   }
 }
 
-/** Brings ids into another order; one that has moved is written once, the others stay where they are. */
+/** Reorders the IDs with minimal edits: only IDs that have moved are rewritten. */
 function arrange(order: Y.Array<string>, wanted: string[]) {
   const now = order.toArray();
   const all = new Set(wanted);
@@ -83,7 +85,7 @@ function arrange(order: Y.Array<string>, wanted: string[]) {
   if (now.length > wanted.length) order.delete(wanted.length, now.length - wanted.length);
 }
 
-/** Things with names that people add, move and change, each by an id that it keeps whatever it is called. */
+/** An ordered, shared list of named items. Each item has an ID that survives renames. */
 class List {
   readonly order: Y.Array<string>;
   readonly parts: Y.Map<Part>;
@@ -104,7 +106,7 @@ class List {
 
   has = (id: string) => this.parts.get(id) instanceof Y.Map;
 
-  /** The same object until something in it changes. */
+  /** Returns an item's fields. The object is reused until the item changes. */
   read(id: string): Fields & Named {
     const part = this.parts.get(id) as Part;
     const known = this.#read.get(part);
@@ -114,10 +116,10 @@ class List {
     return fields;
   }
 
-  /** Ids from top to bottom. Two who have moved one at the same time have put it there twice. */
+  /** Returns the IDs in order, without the duplicates that concurrent moves of one item produce. */
   ids = () => [...new Set(this.order.toArray())].filter(this.has);
 
-  /** Whether it has just these, by these names. */
+  /** Whether the list stores exactly these IDs and names, in this order. */
   says(named: (readonly [string, string])[]): boolean {
     const order = this.order.toArray();
     return (
@@ -126,7 +128,7 @@ class List {
     );
   }
 
-  /** Names by id. Where two have one name, that with the smaller id keeps it: no move changes that. */
+  /** Returns unique names by ID. On a conflict the smaller ID keeps the name, which is stable under moves. */
   names(ids: string[]): Map<string, string> {
     const given = ids.map((id) => this.read(id).name);
     const taken = new Set<string>();
@@ -142,7 +144,7 @@ class List {
     return names;
   }
 
-  /** The ids of what is to be there; something that only has another name is still itself. */
+  /** Returns an ID for each item of `next`. An item that was only renamed keeps its ID. */
   identify<T extends Named>(now: Map<string, T>, next: T[]): string[] {
     const ids = new Map([...now].map(([id, { name }]) => [name, id]));
     const names = new Set(next.map(({ name }) => name));
@@ -163,7 +165,7 @@ class List {
   }
 }
 
-/** A cell as it was last read, and what it was made from. */
+/** A cached cell and the inputs that it was built from. */
 interface Shown {
   from: Fields;
   query: string | undefined;
@@ -171,9 +173,9 @@ interface Shown {
 }
 
 /**
- * A notebook that several people write at once, as a Yjs document: the same for the page and for the server, which
- * runs this file too. Texts of cells are merged letter by letter; of other fields the last change counts. A cell that
- * was removed is only taken out of the order, so that nothing typed into it meanwhile is lost when it comes back.
+ * A collaboratively edited notebook, as a Yjs document. Both the browser and the server run this code. Cell
+ * text is merged character by character; for other fields the last write wins. A removed cell is only dropped
+ * from the order, so that concurrent typing survives if the cell is restored.
  */
 export class NotebookDocument {
   readonly doc: Y.Doc;
@@ -189,13 +191,13 @@ export class NotebookDocument {
     this.#parameters = new List(doc, 'parameters', '_');
   }
 
-  /** All that people change. */
+  /** The shared types that users edit, which form the scope of undo. */
   get parts() {
     const lists = [this.#cells, this.#parameters].flatMap(({ order, parts }) => [order, parts]);
     return [this.#fields, ...lists];
   }
 
-  /** The notebook as it is now. A cell is the same object until it changes. */
+  /** Returns the current spec. Each cell object is reused until that cell changes. */
   read(): NotebookSpec {
     const cells = [...this.#readCells().values()];
     const ids = this.#parameters.ids();
@@ -208,7 +210,9 @@ export class NotebookDocument {
     } as NotebookSpec;
   }
 
-  /** Whether nobody's change has met another that has to be put in order: one name for two, one cell at two places. */
+  /**
+   * Whether the document is free of conflicts from concurrent edits, such as duplicate names or positions.
+   */
   isSettled(): boolean {
     const cells = [...this.#readCells()].map(([id, { name }]) => [id, name] as const);
     return (
@@ -216,7 +220,7 @@ export class NotebookDocument {
     );
   }
 
-  /** Makes it say something else by the smallest changes, so that those of others stay. */
+  /** Updates the document to `next` with minimal edits, to preserve concurrent changes. */
   write(next: NotebookSpec, origin?: unknown) {
     this.doc.transact(() => {
       const { cells, parameters = [], ...fields } = next;
@@ -226,10 +230,10 @@ export class NotebookDocument {
     }, origin);
   }
 
-  /** The id of each cell, which survives a rename, by its name. */
+  /** Returns the ID of each cell by name. IDs survive renames. */
   cellIds = () => new Map([...this.#readCells()].map(([id, { name }]) => [name, id]));
 
-  /** The text of a cell, to be typed into. */
+  /** Returns the shared text of a cell, for an editor to bind to. */
   textOf(name: string): Y.Text | null {
     for (const [id, cell] of this.#readCells()) {
       const text = cell.name === name && this.#cells.parts.get(id)?.get('text');
@@ -243,7 +247,7 @@ export class NotebookDocument {
     const there = new Set(ids);
     const queryOf = (id: string) =>
       (this.#cells.read(id).chart as Fields | undefined)?.query as string | undefined;
-    // A chart needs its query, even one that somebody else has removed.
+    // A chart needs its query, so restore a query that another user has removed.
     const all = ids.flatMap((id) => {
       const query = queryOf(id);
       if (!query || there.has(query) || !this.#cells.has(query)) return [id];

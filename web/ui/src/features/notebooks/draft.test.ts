@@ -19,8 +19,8 @@ const spec = (...cells: NotebookCell[]): NotebookSpec => ({
 });
 const names = ({ cells }: NotebookSpec) => cells.map((cell) => cell.name);
 
-describe('what differs', () => {
-  it('should make one text of another, whole letters at a time', () => {
+describe('text differences', () => {
+  it('should turn one text into another without splitting characters', () => {
     const texts = [
       '',
       'a b c',
@@ -44,7 +44,7 @@ describe('what differs', () => {
     }
   });
 
-  it('should leave what is between two changes to others', () => {
+  it('should leave the text between two changes untouched', () => {
     const parts = differences('SELECT a FROM flights WHERE b', 'SELECT x FROM flights WHERE y');
     expect(parts.map(({ remove, insert }) => [remove, insert])).toEqual([
       [1, 'x'],
@@ -54,7 +54,7 @@ describe('what differs', () => {
 });
 
 describe('a document', () => {
-  /** Two that begin with the same notebook and do not hear of one another until they meet. */
+  /** Two replicas that start from the same notebook and are not synchronized until they are merged. */
   const apart = (...cells: NotebookCell[]) => {
     const first = new NotebookDocument(new Y.Doc());
     first.write(spec(...cells));
@@ -69,7 +69,7 @@ describe('a document', () => {
     return { first, other, meet };
   };
 
-  it('should say what was written into it', () => {
+  it('should read back what was written', () => {
     const all = {
       ...spec(query('a'), chart('c', 'a'), { name: 't', type: 'Text' as const, text: '\n' }),
       parameters: [{ name: 'p', type: 'Number' as const, default: '1' }],
@@ -84,7 +84,7 @@ describe('a document', () => {
     expect(document.isSettled()).toBe(true);
   });
 
-  it('should keep a cell whole that two have moved and a third typed into', () => {
+  it('should preserve a cell that two users moved while a third typed into it', () => {
     const { first, other, meet } = apart(query('a', 'x'), query('b'), query('c'));
     first.write(moveCell(first.read(), 'a', 2));
     other.write(moveCell(other.read(), 'a', 1));
@@ -94,7 +94,7 @@ describe('a document', () => {
     expect(both.cells.find(({ name }) => name === 'a')?.sql).toBe('xy');
   });
 
-  it('should give two new cells of one name two names, and put that in order', () => {
+  it('should resolve a name conflict between two new cells', () => {
     const { first, other, meet } = apart(query('a'));
     first.write(addCell(first.read(), query('new', 'SELECT 1'), 1).spec);
     other.write(addCell(other.read(), query('new', 'SELECT 2'), 1).spec);
@@ -106,7 +106,7 @@ describe('a document', () => {
     expect(meet()).toEqual(both);
   });
 
-  it('should keep the query of a chart, removed or renamed by somebody else', () => {
+  it('should keep the query of a chart when another user removes or renames it', () => {
     const { first, other, meet } = apart(query('a'), query('b'));
     first.write(removeCell(first.read(), 'a'));
     other.write(addCell(other.read(), chart('c', 'a'), 1).spec);
@@ -124,7 +124,7 @@ describe('a document', () => {
   });
 });
 
-/** Relays edits as the server does, while its network is there. */
+/** Fakes the server, which relays edits while it is online. */
 class TestingServer {
   readonly doc = new Y.Doc();
   readonly sockets = new Set<TestingSocket>();
@@ -218,7 +218,7 @@ describe('a draft', () => {
     return () => vi.useRealTimers();
   });
 
-  it('should have what everybody types, also while a line was cut', async () => {
+  it('should converge on the edits of all users, also after a disconnect', async () => {
     const drafts = [await open('Ada'), await open('Bo'), await open('Eve')];
     const letters = ['x', '😀', 'ภา', '\n', 'y'];
     for (let i = 0; i < 150; i++) {
@@ -242,7 +242,7 @@ describe('a draft', () => {
     expect(drafts[0]?.read().people).toMatchObject([{ name: 'Ada' }]);
   });
 
-  it('should keep what it cannot save, and save it when the page is opened again', async () => {
+  it('should store unsaved changes, and save them when the page is reopened', async () => {
     const draft = await open();
     server.cut();
     await vi.advanceTimersByTimeAsync(10);
@@ -278,7 +278,7 @@ describe('a draft', () => {
     expect(draft.read()).toMatchObject({ online: true, error: { code: 'BODY_TOO_LARGE' } });
   });
 
-  it('should bring what was typed into a notebook that was made anew meanwhile', async () => {
+  it('should merge unsaved changes into a recreated notebook', async () => {
     const draft = await open();
     server.cut();
     await vi.advanceTimersByTimeAsync(10);
@@ -295,7 +295,7 @@ describe('a draft', () => {
     ]);
   });
 
-  it('should take back its own steps and leave those of others', async () => {
+  it('should undo only its own steps', async () => {
     const [mine, theirs] = [await open('Ada'), await open('Bo')];
     mine.change(removeCell(now(mine), 'a'));
     await vi.advanceTimersByTimeAsync(10);

@@ -19,43 +19,43 @@ const TELL_MILLIS = 100;
 /** The server closes the socket on a larger message. */
 const EDIT_BYTES_MAX = 1 << 20;
 
-/** What changes a document here: the server, or a step that undo takes back. */
+/** Transaction origins: updates from the server, and local steps that can be undone. */
 const SERVER = 'server';
 const STEP = 'step';
 
-/** What was not saved when the page was left. */
+/** Changes that were still unsaved when the page was closed. */
 export interface Unsaved {
-  /** The document that it was written in, which is another one after somebody has made the notebook anew. */
+  /** The ID of the edited document. It changes when the server recreates the notebook's document. */
   document: string;
-  /** The edit, in base64. */
+  /** The Yjs update, in base64. */
   edit: string;
   base: NotebookSpec;
   spec: NotebookSpec;
 }
 
-/** What a draft needs of its surroundings. */
+/** The environment of a draft: its connection, storage and event handlers. */
 export interface Surroundings {
-  /** Opens a live socket. */
+  /** Opens the WebSocket for live editing. */
   connect: () => WebSocket;
-  /** What was left unsaved in this browser. */
+  /** Loads the unsaved changes that are stored in this browser. */
   kept: () => Unsaved | null;
-  /** Keeps in this browser what is not saved yet; null: everything is. Returns false if the storage is full. */
+  /** Stores unsaved changes in this browser, or clears them if null. Returns false if the storage is full. */
   keep: (unsaved: Unsaved | null) => boolean;
-  /** Receives the id of each cell by its name, before the page is notified of a change. */
+  /** Receives the ID of each cell by name, before the page is notified of a change. */
   identified: (ids: Map<string, string>) => void;
-  /** The notebook itself was stored, for lists of it. */
+  /** Called when the Notebook resource has been saved. */
   stored: () => void;
-  /** Somebody runs a cell. */
+  /** Called with the progress of a cell that any user runs. */
   ran: (run: CellProgress) => void;
-  /** Somebody has said something about a cell. */
+  /** Called when the comments have changed. */
   commented: () => void;
-  /** The connection is back; what others were told meanwhile was missed. */
+  /** Called after reconnecting, because events were missed while offline. */
   missed: () => void;
 }
 
-/** What a page shows. Another object after every change. */
+/** An immutable snapshot of the draft for rendering. */
 export interface View {
-  /** Null until the server has said what people write. */
+  /** Null until the server has sent the shared document. */
   spec: NotebookSpec | null;
   editable: boolean;
   online: boolean;
@@ -63,11 +63,11 @@ export interface View {
   /** Whether the browser had no room for the unsaved changes. */
   storageFull: boolean;
   savedAt: number | null;
-  /** Why it is not saved. */
+  /** The reason why saving failed. */
   error: unknown;
-  /** What became of changes that met those of others. */
+  /** Messages about merge conflicts with other users' changes. */
   notes: string[];
-  /** Who else is here. */
+  /** Other users who have the notebook open. */
   people: Person[];
   undo: (() => void) | null;
   redo: (() => void) | null;
@@ -89,8 +89,8 @@ const toText = (bytes: Uint8Array) => {
 const toBytes = (text: string) => Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
 
 /**
- * A notebook that somebody writes, alone or with others: a Yjs document that is kept the same as that of the server.
- * One edit is under way at a time; what is typed meanwhile goes with the next one.
+ * The editing session of a notebook: a Yjs document that is synchronized with the server. One update is in
+ * flight at a time; edits made in the meantime are sent with the next.
  */
 export class Draft {
   #slug: string;
@@ -100,14 +100,14 @@ export class Draft {
   #document = new NotebookDocument(new Y.Doc());
   #undoing = new Y.UndoManager(this.#document.parts);
   awareness = new Awareness(this.#document.doc);
-  /** As it was when everything was saved. */
+  /** The spec as of the last time that all changes were saved. */
   #base: NotebookSpec | null = null;
   #waiting: Uint8Array[] = [];
   #sent: Uint8Array | null = null;
   #socket: WebSocket | null = null;
   #joining: { id: string; editable: boolean; count: number; parts: Uint8Array[] } | null = null;
   #failures = 0;
-  /** Why the notebook itself cannot be stored as it is written now. */
+  /** The server's reason for rejecting the current document as a Notebook resource. */
   #refused: WeirError | null = null;
   #timers = new Map<string, ReturnType<typeof setTimeout>>();
   #listeners = new Set<() => void>();
@@ -142,7 +142,7 @@ export class Draft {
 
   isSaved = () => this.#waiting.length === 0 && !this.#sent;
 
-  /** Connects, and again whenever the connection is lost, until it is closed. */
+  /** Connects, and reconnects with backoff until `close` is called. */
   open = () => {
     const socket = this.#surroundings.connect();
     this.#socket = socket;
@@ -160,7 +160,7 @@ export class Draft {
 
   close = () => {
     this.#keepNow();
-    // Who opens it again begins with what the server has, and with what was kept.
+    // Reopening starts from the server's state plus the changes stored in the browser.
     this.#waiting = [];
     this.#sent = null;
     this.awareness.setLocalState(null);
@@ -174,7 +174,7 @@ export class Draft {
     socket?.close();
   };
 
-  /** Takes a change; what is typed becomes one step, until somebody pauses. */
+  /** Applies a change. Consecutive `typed` changes form one undo step until the user pauses. */
   change = (next: NotebookSpec, typed = false) => {
     if (!this.#view.editable || next === this.#view.spec) return;
     if (!typed) this.#undoing.stopCapturing();
@@ -182,21 +182,21 @@ export class Draft {
     if (!typed) this.#undoing.stopCapturing();
   };
 
-  /** The text of a cell for an editor, which types into it. */
+  /** Returns the shared text of a cell, for an editor to bind to. */
   textOf = (cell: string) => this.#document.textOf(cell);
 
   get undoing() {
     return this.#undoing;
   }
 
-  /** Tells the others which cell this page is at. */
+  /** Broadcasts which cell has the focus on this page. */
   at = (cell: string | null) => {
     if (this.awareness.getLocalState()?.cell !== cell) this.awareness.setLocalStateField('cell', cell);
   };
 
   forgetNotes = () => this.#show({ notes: [] });
 
-  /** Tries again now what failed. */
+  /** Reconnects immediately to retry after an error. */
   retry = () => {
     this.#failures = 0;
     this.#socket?.close();
@@ -252,7 +252,7 @@ export class Draft {
       this.#surroundings.commented();
     } else if (message.type === 'error') {
       this.#show({ error: new WeirError(400, message.error) });
-      // What was refused is offered again with the rest, in a while.
+      // Reconnect, which resends the rejected update together with later edits.
       this.#socket?.close();
     }
   }
@@ -294,7 +294,7 @@ export class Draft {
     this.#send();
   }
 
-  /** Sends what the server lacks. */
+  /** Queues the updates that the server is missing. */
   #offer(state: Uint8Array) {
     const has = Y.encodeStateVectorFromUpdate(state);
     const clocks = Y.decodeStateVector(has);
@@ -305,7 +305,7 @@ export class Draft {
     this.#waiting = lacks ? [Y.encodeStateAsUpdate(doc, has)] : [];
   }
 
-  /** Another document: the first, or one that was begun anew. */
+  /** Starts a new document: on the first join, or after the server has recreated it. */
   #begin(id: string) {
     const doc = new Y.Doc();
     this.awareness.destroy();
@@ -329,7 +329,7 @@ export class Draft {
     });
     this.awareness = new Awareness(doc);
     this.awareness.on('update', ({ added }: { added: number[] }, origin: unknown) => {
-      // Who has just come does not know of this page yet.
+      // Also broadcast when a user joins, because that user has not seen this page's presence yet.
       if (origin === 'local' || added.length > 0) this.#later('tell', TELL_MILLIS, this.#tellNow);
     });
     this.awareness.on('change', () => this.#show({ people: othersIn(this.awareness) }));
@@ -339,7 +339,7 @@ export class Draft {
     const { clientID, meta } = this.awareness;
     if (!this.#view.online || !this.#id || !meta.has(clientID)) return;
     if (this.#sent) {
-      // The server does one thing after another; a cursor can wait for a text.
+      // The server handles messages in order, so let a pending edit go before the cursor position.
       this.#later('tell', TELL_MILLIS, this.#tellNow);
       return;
     }

@@ -1,7 +1,7 @@
-/** So that only cells are dropped on cells, and only within one notebook's page. */
+/** A custom drag type, so that cells accept only other cells. */
 const TYPE = 'application/x-weir-cell';
 
-/** Props of what a cell is dragged by. */
+/** Returns the props of a cell's drag handle. */
 export const dragHandle = (name: string) => ({
   draggable: true,
   onDragStart: (event: React.DragEvent) => {
@@ -15,7 +15,7 @@ const isBelow = (event: React.DragEvent<HTMLElement>) => {
   return event.clientY > top + height / 2;
 };
 
-/** Props of what a cell can be dropped on; a line shows where it would go. */
+/** Returns the props of a drop target. A line shows where the cell would be inserted. */
 export const dropPlace = (target: string, drop: (name: string, target: string, below: boolean) => void) => ({
   onDragOver: (event: React.DragEvent<HTMLElement>) => {
     if (!event.dataTransfer.types.includes(TYPE)) return;

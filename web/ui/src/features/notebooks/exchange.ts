@@ -6,12 +6,12 @@ import { JupyterSession, type Magic, parseMagic } from './jupyterSession.ts';
 import { CELLS_MAX, cellTitle, LETTERS_MAX, type Parameter, settled, textOf, withText } from './notebook.ts';
 import type { CellResult } from './results.ts';
 
-/** Rows of a result that a file for people has; the rest is a matter of the query. */
+/** The most rows of a result that an exported file contains. */
 const ROWS_MAX = 100;
 
 type ResultOf = (cell: string) => CellResult | undefined;
 
-/** Rows as a table of Markdown; what a cell says stays text. */
+/** Formats rows as a Markdown table, escaping the cell values. */
 function markdownTable({ columns, rows }: ResultData): string {
   const line = (cells: string[]) =>
     `| ${cells.map((cell) => cell.replace(/[|\\<]/g, '\\$&').replace(/\s+/g, ' ')).join(' | ')} |`;
@@ -22,14 +22,14 @@ function markdownTable({ columns, rows }: ResultData): string {
   return [line(columns.map((c) => c.name)), line(columns.map(() => '---')), ...shown, ...more].join('\n');
 }
 
-/** A block of code whose fence is longer than any in it. */
+/** Returns a fenced code block whose fence is longer than any fence in the text. */
 function fenced(language: string, text: string): string {
   const longest = Math.max(2, ...[...text.matchAll(/`{3,}/g)].map(([ticks]) => ticks.length));
   const fence = '`'.repeat(longest + 1);
   return `${fence}${language}\n${text.trimEnd()}\n${fence}`;
 }
 
-/** The notebook as a text for people, with the results that are on the page. */
+/** Exports a notebook as Markdown, with the results that are currently loaded. */
 export function toMarkdown(spec: NotebookSpec, resultOf: ResultOf): string {
   const parts = spec.cells.map((cell) => {
     if (cell.type === 'Text') return textOf(cell).trim();
@@ -63,7 +63,7 @@ interface JupyterFile {
   };
 }
 
-/** The notebook as Jupyter's format 4.5, its statements behind `%%sql`. */
+/** Exports a notebook in Jupyter's format 4.5, with queries as `%%sql` cells. */
 export function toJupyter(spec: NotebookSpec, resultOf: ResultOf): string {
   const cells = spec.cells.map((cell, i) => {
     const common = {
@@ -111,8 +111,8 @@ function translate(session: JupyterSession, magic: Magic): { expanded: string; s
 }
 
 /**
- * The cells of a Jupyter file. Statements become query cells, code of other languages text. Outputs are not read:
- * what scripts they have never gets anywhere. A first cell lists everything that is not translated.
+ * Imports a Jupyter file. SQL becomes query cells, and other code becomes text. Outputs are ignored, so
+ * scripts in them never run. An added first cell lists everything that is not translated.
  *
  * @param tables names of the warehouse's tables, which take precedence over cells of the same name
  */
@@ -124,17 +124,17 @@ export function fromJupyter(
   try {
     file = JSON.parse(text) as JupyterFile;
   } catch {
-    throw new Error('This is no Jupyter notebook: it is not JSON.');
+    throw new Error('The file is not a Jupyter notebook: it is not valid JSON.');
   }
   if (!Array.isArray(file?.cells)) {
     throw new Error(
       file?.nbformat && file.nbformat < 4
         ? 'The notebook has an old format. Open it in Jupyter and save it once.'
-        : 'This is no Jupyter notebook: it has no “cells”.',
+        : 'The file is not a Jupyter notebook: it has no “cells” field.',
     );
   }
   if (file.cells.length > CELLS_MAX) {
-    throw new Error(`The notebook has ${exact(file.cells.length)} cells; ${exact(CELLS_MAX)} are the limit.`);
+    throw new Error(`The notebook has ${exact(file.cells.length)} cells; the limit is ${exact(CELLS_MAX)}.`);
   }
   const { kernelspec, language_info, weir, title } = file.metadata ?? {};
   const sqlKernel = [kernelspec?.language, language_info?.name].some((name) => name?.toLowerCase() === 'sql');
@@ -174,7 +174,7 @@ export function fromJupyter(
       (cell_type === 'code' ? fenced('python', whole.replace(/(:\/\/[^\s:/@]*:)\S+@/g, '$1***@')) : whole);
     if (said.length > LETTERS_MAX) {
       throw new Error(
-        `Cell ${i + 1} has ${exact(said.length)} characters; a cell holds ${exact(LETTERS_MAX)}. Make it shorter first.`,
+        `Cell ${i + 1} has ${exact(said.length)} characters; the limit is ${exact(LETTERS_MAX)}. Shorten it first.`,
       );
     }
     cells.push(withText({ name, type: query ? 'Query' : 'Text' }, said));

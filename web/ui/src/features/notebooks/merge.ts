@@ -2,14 +2,14 @@ import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { freeName, isSame } from '../builder/draft.ts';
 import { settled, textOf, withText } from './notebook.ts';
 
-/** What was done to a text: `put` is instead of its letters `from` to `to`. */
+/** A text edit: the characters from `from` to `to` are replaced with `insert`. */
 export interface Edit {
   from: number;
   to: number;
   put: string;
 }
 
-/** The smallest part that differs. */
+/** Returns the smallest single edit that turns one text into the other. */
 export function editOf(old: string, now: string): Edit {
   const most = Math.min(old.length, now.length);
   let from = 0;
@@ -19,7 +19,7 @@ export function editOf(old: string, now: string): Edit {
   return { from, to: old.length - end, put: now.slice(from, now.length - end) };
 }
 
-/** A text that two people have changed, with both changes; null when they are about the same letters. */
+/** Merges two edits of a text; null if they overlap. */
 export function mergeText(base: string, mine: string, theirs: string): string | null {
   if (mine === theirs || theirs === base) return mine;
   if (mine === base) return theirs;
@@ -36,7 +36,7 @@ export function mergeText(base: string, mine: string, theirs: string): string | 
   );
 }
 
-/** Fields of an object that two have changed: mine where I changed them. */
+/** Merges the fields of an object. The local value wins where it differs from the base. */
 function mergeFields<T extends object>(base: T | undefined, mine: T, theirs: T): T {
   const was = (base ?? {}) as Record<string, unknown>;
   const [own, other] = [mine as Record<string, unknown>, theirs as Record<string, unknown>];
@@ -47,7 +47,7 @@ function mergeFields<T extends object>(base: T | undefined, mine: T, theirs: T):
 
 interface Merged {
   cell: NotebookCell;
-  /** The other version, where both cannot be one. */
+  /** The remote version of the cell, if it conflicts with the local one. */
   beside?: NotebookCell;
 }
 
@@ -64,7 +64,9 @@ function mergeCell(base: NotebookCell | undefined, mine: NotebookCell, theirs: N
 
 const namesOf = (spec: NotebookSpec) => spec.cells.map((cell) => cell.name);
 
-/** Names from top to bottom as the side has them that moved some; new ones of the other side stay below their neighbour. */
+/**
+ * Merges the cell order. The side that moved cells wins; the other side's new cells follow their predecessor.
+ */
 function orderOf(base: string[], mine: string[], theirs: string[]): string[] {
   const both = (names: string[], others: string[]) => names.filter((name) => others.includes(name));
   const moved = both(mine, base).join() !== both(base, mine).join();
@@ -80,8 +82,8 @@ function orderOf(base: string[], mine: string[], theirs: string[]): string[] {
 }
 
 /**
- * One notebook of two that were made from `base`. Nothing that anybody wrote is lost: what cannot be one is there
- * twice, and `notes` tells people of it.
+ * Three-way merge of a notebook. No edit is lost: conflicting cells are both retained and reported in
+ * `notes`.
  */
 export function merge(
   base: NotebookSpec,
@@ -101,16 +103,16 @@ export function merge(
       if (beside) {
         const copy = freeName(name, [...names, ...cells.map((each) => each.name)]);
         cells.push({ ...beside, name: copy });
-        notes.push(`“${name}” was changed by somebody else too. Their version is below it, as “${copy}”.`);
+        notes.push(`Another user also changed “${name}”. Their version is below it, as “${copy}”.`);
       }
       continue;
     }
     const left = a ?? b;
     if (!left || (old && isSame(old, left))) continue;
     cells.push(left);
-    if (old) notes.push(`“${name}” was removed and changed at the same time. It is still here.`);
+    if (old) notes.push(`“${name}” was removed and edited at the same time. The edited cell was retained.`);
   }
-  // A chart needs its query, even one that somebody else removed.
+  // A chart needs its query, so restore a query that another user has removed.
   for (const { chart } of [...cells]) {
     const query = chart && !cells.some((cell) => cell.name === chart.query) && was.get(chart.query);
     if (query) cells.unshift(query);

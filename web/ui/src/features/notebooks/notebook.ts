@@ -1,27 +1,27 @@
 import type { Notebook, NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { changesOf, freeName, isSame, metadataOf, nameFrom } from '../builder/draft.ts';
 
-/** As the server has them. */
+/** These limits match the server's. */
 export const CELLS_MAX = 1000;
 export const LETTERS_MAX = 100_000;
-/** A little less than the server takes, which counts names and charts too. */
+/** Slightly below the server's limit, which also counts names and charts. */
 export const ALL_LETTERS_MAX = 950_000;
 
 export type CellKind = NotebookCell['type'];
 export type Parameter = NonNullable<NotebookSpec['parameters']>[number];
 
-/** A resource has no empty text, so an empty cell is a line break. */
+/** The resource does not allow empty strings, so an empty cell is stored as a line break. */
 export const BLANK = '\n';
-/** The text of a cell as somebody writes it. */
+/** Returns the editable text of a cell. */
 export const textOf = (cell: NotebookCell) => {
   const text = cell.sql ?? cell.text ?? '';
   return text === BLANK ? '' : text;
 };
-/** A cell with another text. */
+/** Returns a copy of a cell with new text. */
 export const withText = (cell: NotebookCell, text: string): NotebookCell =>
   cell.type === 'Query' ? { ...cell, sql: text || BLANK } : { ...cell, text: text || BLANK };
 
-/** Characters in all cells together. */
+/** Returns the total number of characters in all cells. */
 export const lettersOf = (spec: NotebookSpec) =>
   spec.cells.reduce((sum, cell) => sum + textOf(cell).length, 0);
 
@@ -39,14 +39,14 @@ function withoutEmpty(value: unknown): unknown {
   return Object.fromEntries(kept);
 }
 
-/** Without what is empty or as it is anyway: two versions then differ only in what somebody wrote. */
+/** Removes empty and default values, so that versions differ only in what users wrote. */
 export const tidy = (spec: NotebookSpec): NotebookSpec => ({
   ...(withoutEmpty(spec) as NotebookSpec),
   cells: spec.cells.map((cell) => withoutEmpty(cell) as NotebookCell),
   namespace: spec.namespace || 'default',
 });
 
-/** The resource that is stored for a notebook. */
+/** Wraps a spec in a Notebook resource, preserving the labels of `old`. */
 export const resourceOf = (slug: string, spec: NotebookSpec, old?: Notebook): Notebook => ({
   apiVersion: 'weir.dev/v1alpha1',
   kind: 'Notebook',
@@ -56,16 +56,16 @@ export const resourceOf = (slug: string, spec: NotebookSpec, old?: Notebook): No
 
 const NAMES: Record<CellKind, string> = { Text: 'text', Query: 'query', Chart: 'chart' };
 
-/** An empty cell; it gets its name when it is added. */
+/** Returns an empty cell, which gets its name when it is added. */
 export const emptyCell = (type: 'Text' | 'Query'): NotebookCell => withText({ name: '', type }, '');
 
-/** What a cell is called in the outline: a text by its heading. */
+/** Returns the title of a cell in the outline. A text cell uses its first heading. */
 export function cellTitle(cell: NotebookCell): string {
   if (cell.type !== 'Text') return cell.chart?.title || cell.name;
   return /^#+\s*(.+)$/m.exec(cell.text ?? '')?.[1] ?? cell.name;
 }
 
-/** With every chart below the query that it draws. */
+/** Reorders cells so that every chart is below its query. */
 export function settled(cells: NotebookCell[]): NotebookCell[] {
   let order = cells;
   for (const chart of cells) {
@@ -77,7 +77,7 @@ export function settled(cells: NotebookCell[]): NotebookCell[] {
   return order;
 }
 
-/** With one more cell at a place, under a name that is free. */
+/** Inserts a cell at an index, under a unique name. */
 export function addCell(
   spec: NotebookSpec,
   cell: NotebookCell,
@@ -90,18 +90,18 @@ export function addCell(
   return { spec: { ...spec, cells: settled(spec.cells.toSpliced(at, 0, { ...cell, name })) }, name };
 }
 
-/** A cell and the charts that could not be drawn without it. */
+/** Returns the cells that removing a cell deletes: the cell itself and its charts. */
 export const goneWith = (spec: NotebookSpec, name: string) =>
   spec.cells.filter((cell) => cell.name === name || cell.chart?.query === name);
 
 export function removeCell(spec: NotebookSpec, name: string): NotebookSpec {
   const gone = goneWith(spec, name);
   const cells = spec.cells.filter((cell) => !gone.includes(cell));
-  // A notebook has a cell at least.
+  // A notebook must have at least one cell.
   return { ...spec, cells: cells.length > 0 ? cells : [{ ...emptyCell('Query'), name: NAMES.Query }] };
 }
 
-/** With a cell at the place that another has now. */
+/** Moves a cell to an index. */
 export function moveCell(spec: NotebookSpec, name: string, to: number): NotebookSpec {
   const cell = spec.cells.find((each) => each.name === name);
   if (!cell || to < 0 || to >= spec.cells.length) return spec;
@@ -114,7 +114,7 @@ export const changeCell = (spec: NotebookSpec, changed: NotebookCell): NotebookS
   cells: spec.cells.map((cell) => (cell.name === changed.name ? changed : cell)),
 });
 
-/** With another name for a cell, which its charts follow; the name as it was made to fit. */
+/** Renames a cell and updates its charts. Also returns the final name, which is valid and unique. */
 export function renameCell(
   spec: NotebookSpec,
   old: string,
@@ -129,7 +129,7 @@ export function renameCell(
   return { spec: name === old ? spec : { ...spec, cells }, name };
 }
 
-/** The notebook with the values that a reader has set; null is no value at all. */
+/** Overrides parameter defaults with the user's values; null unsets a parameter. */
 export function withValues(
   spec: NotebookSpec,
   setTo: (parameter: Parameter) => string | null | undefined,
@@ -141,14 +141,14 @@ export function withValues(
   return isSame(parameters, spec.parameters ?? []) ? spec : { ...spec, parameters };
 }
 
-/** What two versions do differently, one line each. */
+/** Describes the differences between two versions of a notebook, one per line. */
 export function changesBetween(old: NotebookSpec, now: NotebookSpec): string[] {
   const titled = ({ cells }: NotebookSpec) =>
     cells.map((cell) => ({ ...(withoutEmpty(cell) as NotebookCell), title: cellTitle(cell) }));
   const common = (spec: NotebookSpec, other: NotebookSpec) =>
     spec.cells.map(({ name }) => name).filter((name) => other.cells.some((cell) => cell.name === name));
   return [
-    ...(old.title === now.title ? [] : [`The title is “${now.title}”`]),
+    ...(old.title === now.title ? [] : [`The title was changed to “${now.title}”`]),
     ...changesOf('Cell', titled(old), titled(now)),
     ...(isSame(common(old, now), common(now, old)) ? [] : ['Cells were moved']),
     ...changesOf('Parameter', old.parameters ?? [], now.parameters ?? []),

@@ -46,13 +46,13 @@ describe('comments', () => {
     deletable: false,
   });
 
-  it('should belong to cells, with their answers', () => {
+  it('should be grouped by cell, with their replies', () => {
     const threads = threadsOf([comment('1', '1', 'a'), comment('2', '2', 'b'), comment('3', '1', 'a')]);
     expect([...threads.keys()]).toEqual(['a', 'b']);
     expect(threads.get('a')?.map(({ answers }) => answers.map(({ id }) => id))).toEqual([['3']]);
   });
 
-  it('should know a name behind an @', () => {
+  it('should detect a mention after @', () => {
     expect(nameAt('hi @be', 6)).toBe('be');
     expect(nameAt('@', 1)).toBe('');
     expect(nameAt('me@example.com', 14)).toBeNull();
@@ -62,7 +62,7 @@ describe('comments', () => {
 });
 
 describe('cells', () => {
-  it('should say what differs in two versions', () => {
+  it('should describe the differences between two versions', () => {
     const old = spec(query('a'), query('b'), query('c'));
     const now = { ...spec(query('b'), query('a', 'SELECT 2'), text('d', '# New')), title: 'U' };
     expect(changesBetween(old, now)).toEqual([
@@ -75,7 +75,7 @@ describe('cells', () => {
     expect(changesBetween(now, now)).toEqual([]);
   });
 
-  it('should call a text by its heading', () => {
+  it('should title a text cell by its heading', () => {
     expect(cellTitle(text('a', 'x\n## Why *this*'))).toBe('Why *this*');
     expect(cellTitle(query('a'))).toBe('a');
   });
@@ -89,7 +89,7 @@ describe('cells', () => {
     expect(names(removeCell(spec(query('a')), 'a'))).toEqual(['query']);
   });
 
-  it('should have names of their own, which charts follow', () => {
+  it('should have unique names, which charts follow on rename', () => {
     const added = addCell(spec(query('query')), emptyCell('Query'), 1);
     expect(added.name).toBe('query-2');
     const renamed = renameCell(spec(query('a'), chart('c', 'a')), 'a', 'By hour!');
@@ -97,13 +97,13 @@ describe('cells', () => {
     expect(renamed.spec.cells[1]?.chart?.query).toBe('by-hour');
   });
 
-  it('should be stored empty, which a resource cannot say', () => {
+  it('should store an empty cell as a line break', () => {
     const { cells } = resourceOf('ops~x', spec(emptyCell('Text'))).spec;
     expect(cells[0]?.text).toBe('\n');
     expect(cells[0] && textOf(cells[0])).toBe('');
   });
 
-  it('should be out of date after a change of what they were made from', () => {
+  it('should be stale after their inputs change', () => {
     const parameters = [{ name: 'p', type: 'Number' as const, default: '1' }];
     const now = { ...spec(query('a'), query('b')), parameters };
     const result = {
@@ -124,7 +124,7 @@ describe('cells', () => {
     ).toBe(true);
   });
 
-  it('should show an error at its place in the cell', () => {
+  it('should map an error to its position in the cell', () => {
     const error = new WeirError(400, { code: 'SYNTAX_ERROR', message: 'No', line: 2, column: 40 });
     expect(placed(error, '-- x\nSELECT', 30).column).toBe(10);
     expect(placed(error, '-- x\nSELECT', 50)).toMatchObject({
@@ -136,7 +136,7 @@ describe('cells', () => {
 });
 
 describe('two versions', () => {
-  it('should keep what both typed into one text', () => {
+  it('should merge both edits of one text', () => {
     expect(mergeText('SELECT a FROM t', 'SELECT a, b FROM t', 'SELECT a FROM t LIMIT 1')).toBe(
       'SELECT a, b FROM t LIMIT 1',
     );
@@ -144,7 +144,7 @@ describe('two versions', () => {
     expect(mergeText('abc', 'aXc', 'aYc')).toBeNull();
   });
 
-  it('should lose nothing that somebody wrote', () => {
+  it('should lose no edit', () => {
     const base = spec(query('a', 'SELECT 1'), query('b'), text('c', 'x'), query('gone'));
     const mine = spec(query('a', 'SELECT 2'), query('new'), query('b'), query('gone', 'SELECT 9'));
     const theirs = { ...spec(query('b'), query('a', 'SELECT 3'), text('c', 'x')), title: 'U' };
@@ -160,7 +160,7 @@ describe('two versions', () => {
     expect(notes).toHaveLength(2);
   });
 
-  it('should keep the query of a chart that somebody added while another removed it', () => {
+  it('should keep the query of a chart that one user added while another removed the query', () => {
     const base = spec(query('a'), query('b'));
     const { spec: both } = merge(base, spec(query('a'), chart('c', 'a'), query('b')), spec(query('b')));
     expect(names(both)).toEqual(['a', 'c', 'b']);
@@ -178,18 +178,18 @@ describe('files', () => {
     parameters: [{ name: 'p', type: 'Number', default: '1' }],
   };
 
-  it('should be text for people, in which results stay text', () => {
+  it('should export Markdown with escaped results', () => {
     const words = toMarkdown(whole, (name) => (name === 'a' ? result : undefined));
     expect(words).toContain('# T\n\n- `$p`: 1\n\nHello\n\n```sql\nSELECT $p\n```');
     expect(words).toContain('| n\\|m |\n| --- |\n| \\<b>a b |');
   });
 
-  it('should come back from Jupyter', () => {
+  it('should round-trip through Jupyter', () => {
     const { title, ...back } = fromJupyter(toJupyter(whole, () => result));
     expect([title, tidy({ ...whole, ...back })]).toEqual(['T', whole]);
   });
 
-  it('should take statements and text of Jupyter, and no output', () => {
+  it('should import statements and text from Jupyter, but no outputs', () => {
     const cells = [
       { cell_type: 'markdown', source: ['# Hi\n', 'there'] },
       {
@@ -213,7 +213,7 @@ describe('files', () => {
     ]);
   });
 
-  it('should say what is wrong with a file', () => {
+  it('should explain why a file is invalid', () => {
     expect(() => fromJupyter('x')).toThrow(/not JSON/);
     expect(() => fromJupyter('{"nbformat": 3}')).toThrow(/save it once/);
     const long = { cells: [{ cell_type: 'markdown', source: 'x'.repeat(5_000_000) }] };

@@ -1,17 +1,17 @@
 import type { Awareness } from 'y-protocols/awareness';
 
-/** Somebody else who has the notebook open. */
+/** Another user who has the notebook open. */
 export interface Person {
   name: string;
   color: string;
-  /** The cell that they write or look at. */
+  /** The cell that has the user's focus. */
   cell: string | null;
 }
 
-/** On each of them the colour of the page can be read, in both themes. */
+/** Text in the page's background color is readable on each of these, in both themes. */
 const COLORS = ['--cat-1', '--code-fn', '--ok', '--warn', '--cat-8'];
 
-/** How somebody is drawn, the same on every page. */
+/** Returns a user's presence colors, which are derived from the name and so equal on every page. */
 export function lookOf(name: string) {
   let sum = 0;
   for (const letter of name) sum = (sum * 31 + (letter.codePointAt(0) ?? 0)) % 9973;
@@ -19,7 +19,7 @@ export function lookOf(name: string) {
   return { name, color, colorLight: `color-mix(in srgb, ${color} 25%, transparent)` };
 }
 
-/** The others, by name; who has several pages open is there once. */
+/** Returns the other users, sorted by name. A user with several open pages appears once. */
 export function othersIn(awareness: Awareness): Person[] {
   const people = new Map<string, Person>();
   for (const [client, state] of awareness.getStates()) {
@@ -31,7 +31,7 @@ export function othersIn(awareness: Awareness): Person[] {
   return [...people.values()].sort((a, b) => a.name.localeCompare(b.name));
 }
 
-/** One or two letters for a name. */
+/** Returns up to two initials of a name. */
 export const initialsOf = (name: string) =>
   name
     .split(/[\s._@-]+/)

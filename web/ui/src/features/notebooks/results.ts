@@ -15,10 +15,10 @@ import type { ResultData } from '../charts/data.ts';
 import { cellKey } from './cellKeys.ts';
 import { resourceOf, textOf } from './notebook.ts';
 
-/** As many as the server keeps. */
+/** Matches the number of rows that the server stores per cell. */
 const ROWS_MAX = 2000;
 
-/** What a cell gave, and from what. */
+/** The result of a cell, with the SQL, upstream cells and parameter values that produced it. */
 export interface CellResult extends ResultData {
   status: QueryStatus;
   sql: string;
@@ -37,7 +37,7 @@ const progressKey = (client: QueryClient, slug: string, cell: string) => [
   cellKey(client, slug, cell),
 ];
 
-/** The last result of a query cell. It stays while the cell is changed and run again. */
+/** Returns the latest result of a query cell. It is retained while the cell is edited or rerun. */
 export const useResult = (slug: string, cell: string) =>
   useQuery<CellResult>({
     queryKey: resultKey(useQueryClient(), slug, cell),
@@ -46,14 +46,14 @@ export const useResult = (slug: string, cell: string) =>
     gcTime: Infinity,
   });
 
-/** How far a cell is that runs. */
+/** Returns the progress of a running cell. */
 export const useProgress = (slug: string, cell: string) =>
   useQuery<QueryStatus>({ queryKey: progressKey(useQueryClient(), slug, cell), enabled: false });
 
 export const resultOf = (client: QueryClient, slug: string, cell: string) =>
   client.getQueryData<CellResult>(resultKey(client, slug, cell));
 
-/** Whether a result is of another statement, of other cells that it read, or of other values. */
+/** Whether the cell's SQL, an upstream cell or a parameter value has changed since the result. */
 export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, cell: NotebookCell): boolean {
   const sqlNow = (name: string) => spec.cells.find((each) => each.name === name)?.sql;
   const valueNow = (name: string) => spec.parameters?.find((each) => each.name === name)?.default ?? null;
@@ -66,7 +66,7 @@ export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, 
 
 const BEGIN = /^(?:\s|--[^\n]*|\/\*[\s\S]*?\*\/)*/;
 
-/** A failure at its place in the cell: the query has letters ahead of it where the cell reads others. */
+/** Maps an error position back to the cell, whose query is prefixed with the cells that it reads. */
 export function placed(error: WeirError, sql: string, lettersAhead: number): WeirError {
   const firstLine = (BEGIN.exec(sql)?.[0] ?? '').split('\n').length;
   if (lettersAhead === 0 || error.line !== firstLine || error.column === null) return error;
@@ -105,14 +105,14 @@ const ended = (started: QueryStatus, signal: AbortSignal, onStatus: (status: Que
     else signal.addEventListener('abort', cancel, { once: true });
   });
 
-/** The notebook with what a query cell needs: itself and the queries above it. */
+/** Returns the notebook reduced to a query cell and the query cells above it. */
 export function withCellsFor(slug: string, spec: NotebookSpec, name: string): Notebook {
   const at = spec.cells.findIndex((cell) => cell.name === name);
   const cells = spec.cells.slice(0, at + 1).filter((cell) => cell.type === 'Query');
   return resourceOf(slug, { ...spec, cells });
 }
 
-/** Runs a cell with the cells above it as they are on the page, and answers its first rows. */
+/** Runs a cell, using the current text of the cells above it, and returns its first rows. */
 export function runCell(
   client: QueryClient,
   slug: string,
@@ -139,7 +139,7 @@ export function runCell(
 export const cancelCell = (client: QueryClient, slug: string, name: string) =>
   client.cancelQueries({ queryKey: resultKey(client, slug, name) });
 
-/** Runs cells one after another. One that fails says so in its place; one that is cancelled ends them all. */
+/** Runs cells in order. A failure is shown in its cell and the run continues; cancelling stops the run. */
 export function useRunner(slug: string, spec: NotebookSpec) {
   const client = useQueryClient();
   const [running, setRunning] = useState(false);
@@ -158,12 +158,12 @@ export function useRunner(slug: string, spec: NotebookSpec) {
   return { running, run };
 }
 
-/** Whether the cell shows what that query gave, or is about to show something newer. */
+/** Whether the cell already shows the result of `query`, or is loading a newer one. */
 export const isShown = (client: QueryClient, slug: string, cell: string, query: string) =>
   client.isFetching({ queryKey: resultKey(client, slug, cell) }) > 0 ||
   resultOf(client, slug, cell)?.status.id === query;
 
-/** Shows what cells gave, where nothing newer is shown. */
+/** Shows stored results in the cells that have no newer result. */
 export function showResults(client: QueryClient, slug: string, runs: CellRun[]) {
   for (const { name, sql, reads, values, status, rows } of runs) {
     if (!rows) continue;
@@ -177,7 +177,7 @@ export function showResults(client: QueryClient, slug: string, runs: CellRun[]) 
   }
 }
 
-/** Gives a stored result to the cell that has its statement, if the cell of its name has another one. */
+/** Reassigns a stored result to the cell that has its SQL, if the cell was renamed. */
 export function followRenames(runs: CellRun[], cells: NotebookCell[]): CellRun[] {
   const isCurrent = (cell: NotebookCell) =>
     runs.some(({ name, sql }) => name === cell.name && sql === cell.sql);
@@ -191,8 +191,8 @@ export function followRenames(runs: CellRun[], cells: NotebookCell[]): CellRun[]
 export const keptResultsKey = (slug: string) => ['notebook-results', slug];
 
 /**
- * Shows what cells gave when somebody, or the notebook by itself, ran them last, until one is run here. Answers why
- * those failed that did.
+ * Shows the stored results of the latest manual or scheduled runs until a cell is run on this page. Returns
+ * the errors of failed cells by name.
  */
 export function useKeptResults(
   slug: string,

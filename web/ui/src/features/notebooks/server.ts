@@ -4,15 +4,17 @@ import type { NotebookSpec } from '../../api/types.ts';
 import { NotebookDocument } from './document.ts';
 import { tidy } from './notebook.ts';
 
-/** Bytes of the server, as it has them. */
+/** Binary data as the Java server passes it. */
 type Bytes = ArrayBuffer;
 
 declare global {
-  /** What the server calls, which runs this script without a browser. Texts are JSON of a notebook's `spec`. */
+  /**
+   * The API for the Java server, which runs this script without a browser. Specs are passed as JSON strings.
+   */
   var weirNotebook: typeof functions;
 }
 
-/** Documents that are being written, by their ids: to read one from its bytes each time would take too long. */
+/** Open documents by ID, cached because decoding a document for every edit is too slow. */
 const held = new Map<string, NotebookDocument>();
 
 function apply({ doc }: NotebookDocument, updates: Bytes[]) {
@@ -33,7 +35,7 @@ function get(id: string): NotebookDocument {
   return document;
 }
 
-/** Makes a document say something else; what that adds to it, null when it does already. */
+/** Runs `change` and returns the resulting Yjs update; null if nothing changed. */
 function write({ doc }: NotebookDocument, change: () => void): Uint8Array | null {
   const updates: Uint8Array[] = [];
   const hear = (update: Uint8Array) => updates.push(update);
@@ -44,14 +46,14 @@ function write({ doc }: NotebookDocument, change: () => void): Uint8Array | null
 }
 
 const functions = {
-  /** A new document. */
+  /** Creates a document from a spec and returns its state. */
   begin(spec: string): Uint8Array {
     const made = documentOf([]);
     made.write(JSON.parse(spec) as NotebookSpec);
     return Y.encodeStateAsUpdate(made.doc);
   },
 
-  /** Fails when an edit is none. */
+  /** Throws if the bytes are not a valid Yjs update. */
   check(update: Bytes) {
     Y.decodeUpdate(new Uint8Array(update));
   },
@@ -68,17 +70,20 @@ const functions = {
     held.delete(id);
   },
 
-  /** What a held document says, and the edit that it needs first where several people's changes have met. */
+  /**
+   * Returns the spec of a cached document, and the update that resolves conflicts of concurrent edits, if
+   * any.
+   */
   read(id: string) {
     const document = get(id);
     const settling = document.isSettled() ? null : write(document, () => document.write(document.read()));
     return { settling, spec: JSON.stringify(tidy(document.read())) };
   },
 
-  /** A held document in as few bytes as it can. */
+  /** Returns the state of a cached document as one compact update. */
   state: (id: string): Uint8Array => Y.encodeStateAsUpdate(get(id).doc),
 
-  /** The edit that makes a document say what somebody has stored past it, and the document with it. */
+  /** Applies a spec that was saved outside the live session. Returns the update and the new state. */
   change(updates: Bytes[], spec: string) {
     const made = documentOf(updates);
     const edit = write(made, () => made.write(tidy(JSON.parse(spec) as NotebookSpec)));

@@ -6,10 +6,10 @@ import { storeNew, warehouseName } from '../builder/save.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
 import { notebookKey } from './useDraft.ts';
 
-/** Larger files have outputs that nobody reads here, and would stop the page. */
+/** Parsing a larger file would freeze the page; its size is mostly outputs, which are ignored. */
 const FILE_MB_MAX = 100;
 
-/** Stores a new notebook under a name made of its title, and answers its slug. */
+/** Creates a notebook under a name derived from its title, and returns its slug. */
 export async function saveNewNotebook(client: QueryClient, spec: NotebookSpec): Promise<string> {
   const taken = (await listNotebooks()).map((notebook) => notebook.slug);
   const answer = await storeNew(nameFrom(spec.title, 'notebook'), taken, (slug) =>
@@ -27,7 +27,7 @@ export const emptyNotebook = async (title: string): Promise<NotebookSpec> => ({
   cells: [{ ...emptyCell('Query'), name: 'query' }],
 });
 
-/** Stores the notebook of a YAML or Jupyter file as a new one, and answers its slug. */
+/** Imports a YAML or Jupyter file as a new notebook, and returns its slug. */
 export async function storeNotebookFile(client: QueryClient, file: File): Promise<string> {
   if (file.size > FILE_MB_MAX * 1e6) {
     throw new Error(

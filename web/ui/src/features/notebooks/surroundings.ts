@@ -1,11 +1,11 @@
-// What Yjs wants of a browser, from the server that runs it.
+// Polyfills of the browser APIs that Yjs needs, backed by functions that the Java server provides.
 
 declare global {
-  /** A whole number of 32 bits, by chance. */
+  /** Returns a random 32-bit integer. */
   var weirRandom: () => number;
-  /** A text of UTF-8; fails when it is none. */
+  /** Decodes UTF-8; throws if the bytes are invalid. */
   var weirDecode: (buffer: ArrayBufferLike, from: number, length: number) => string;
-  /** The UTF-8 of a text. */
+  /** Encodes a string as UTF-8. */
   var weirEncode: (text: string) => ArrayBuffer;
 }
 
@@ -13,7 +13,7 @@ globalThis.crypto ??= {
   getRandomValues: (array: Uint32Array) => array.map((_, i) => (array[i] = globalThis.weirRandom())),
 } as unknown as Crypto;
 
-// Letter by letter in a script it would take most of the time.
+// Delegate to Java: a character-by-character fallback in JavaScript would dominate the run time.
 globalThis.TextDecoder ??= class {
   decode = ({ buffer, byteOffset, byteLength }: Uint8Array) =>
     globalThis.weirDecode(buffer, byteOffset, byteLength);

@@ -9,10 +9,10 @@ import { keptResultsKey } from './results.ts';
 
 export const notebookKey = (slug: string) => ['notebook', slug];
 
-/** The draft that editors of cells type into. */
+/** The draft that the cell editors are bound to. */
 export const OpenDraft = createContext<Draft | null>(null);
 
-/** Of one person, so that nobody finds what somebody else typed at the same browser. */
+/** Changes are stored per user, so that users who share a browser do not see each other's. */
 const keptKey = (person: string, slug: string) => `weir.notebook.${person}.${slug}`;
 
 function readKept(key: string): Unsaved | null {
@@ -30,7 +30,7 @@ function writeKept(key: string, kept: Unsaved | null) {
     else localStorage.removeItem(key);
     return true;
   } catch {
-    // No room: what is not saved lives as long as this page.
+    // Storage is full: unsaved changes last only as long as this page.
     return false;
   }
 }
@@ -56,7 +56,7 @@ function surroundingsOf(client: QueryClient, slug: string, key: string): Surroun
   };
 }
 
-/** A notebook as everybody who has it open writes it, and what it is now. */
+/** Opens the collaborative editing session of a notebook, and returns it with its current state. */
 export function useDraft(slug: string, { principal, displayName }: Session) {
   const client = useQueryClient();
   const [draft] = useState(
@@ -68,7 +68,7 @@ export function useDraft(slug: string, { principal, displayName }: Session) {
     const ask = (event: BeforeUnloadEvent) => {
       if (!draft.isSaved()) event.preventDefault();
     };
-    // A page that the browser has kept while another one was shown.
+    // Reconnect when the page is restored from the back/forward cache.
     const comeBack = ({ persisted }: PageTransitionEvent) => persisted && draft.open();
     window.addEventListener('beforeunload', ask);
     window.addEventListener('pagehide', draft.close);

@@ -18,24 +18,27 @@ import { columnsOf, columnsThatFit, HEAD_PX, ROW_PX, tableSvg } from './table.ts
 
 use([SVGRenderer]);
 
-/** Pictures go into documents: always light. */
+/** Report images go into documents, so they always use the light theme. */
 export const LIGHT = tokens.light;
 
 const TITLE_PX = 34;
 const PADDING = 12;
 const LINE_PX = 18;
 
-/** Rows for a chart, or why there are none. */
+/** The rows of a chart, or the error of its query. */
 export interface Answer extends ResultData {
   error?: string;
 }
 
-/** What ECharts wrote, without what only a browser needs, and with names that depend on nothing but `id`. */
+/**
+ * Strips browser-only markup from ECharts' SVG, and derives element IDs from `id` so that output is
+ * reproducible.
+ */
 const plain = (svg: string, id: string) =>
   svg
     .replace(/<style[^>]*>[\s\S]*?<\/style>/g, '')
     .replace(/ (class|ecmeta_\w+|pointer-events)="[^"]*"/g, '')
-    // Java draws a line of no width as the thinnest one.
+    // Java renders a zero-width stroke as a hairline, so remove such strokes.
     .replace(/<[^>]* stroke-width="0"[^>]*>/g, (tag) => tag.replace(/ stroke(-width)?="[^"]*"/g, ''))
     .replace(/zr\d+-/g, `${id}-`);
 
@@ -115,7 +118,7 @@ export interface Line {
   indent: number;
 }
 
-/** The lines of a text in Markdown, `scale` times as large as on a card; larger ones have room between paragraphs. */
+/** Lays out Markdown as lines, at `scale` times the card's font size. Scaled text gets paragraph spacing. */
 export function linesOf(source: string, width: number, scale = 1): Line[] {
   const lines: Line[] = [];
   const add = (content: string, usual = 12, bold = false, indent = 0) => {
@@ -143,7 +146,7 @@ export const textSvg = (lines: Line[], scale = 1) =>
     )
     .join('');
 
-/** How high so many lines are, and how many lines fit into a height. */
+/** Returns the height of a number of text lines; `linesIn` is the inverse. */
 export const textHeight = (lines: number, scale: number) => lines * LINE_PX * scale + 2 * PADDING;
 export const linesIn = (height: number, scale: number) =>
   Math.floor((height - 2 * PADDING) / (LINE_PX * scale));
@@ -164,12 +167,12 @@ function bodySvg(spec: ChartSpec, answer: Answer, width: number, height: number,
     const drawn = drawnSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id);
     return drawn + noticesSvg(lines, height, LIGHT);
   } catch {
-    const said = noteSvg('This chart could not be drawn. These are its rows.', width, LIGHT.warn);
+    const said = noteSvg('This chart could not be rendered. Its rows are shown instead.', width, LIGHT.warn);
     return `${said}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, answer, width, height - 26)}</g>`;
   }
 }
 
-/** A frame with a heading around `body`. */
+/** Renders a card's border and title around `body`. */
 export function frame(spec: ChartSpec, width: number, height: number, body: string): string {
   const small = spec.type === 'BigNumber';
   const title = spec.title ?? spec.name;
@@ -188,7 +191,7 @@ export function frame(spec: ChartSpec, width: number, height: number, body: stri
   );
 }
 
-/** A chart with its heading, as a part of an SVG. `id` tells it from the others of the same SVG. */
+/** Renders a chart card as an SVG fragment. `id` must be unique within the enclosing SVG. */
 export function cardSvg(spec: ChartSpec, answer: Answer, width: number, height: number, id: string): string {
   if (spec.type === 'Text') return textSvg(linesOf(spec.text ?? '', width));
   const top = spec.type === 'BigNumber' ? 30 : TITLE_PX;
@@ -201,7 +204,7 @@ export function cardSvg(spec: ChartSpec, answer: Answer, width: number, height: 
   );
 }
 
-/** The part of a long table that is on one page. */
+/** Renders the part of a long table that fits on one page. */
 export const tableCard = (
   spec: ChartSpec,
   columns: ReturnType<typeof columnsOf>,
@@ -216,6 +219,6 @@ export const tableCard = (
     `<svg x="1" y="${TITLE_PX}" width="${width - 2}" height="${height - TITLE_PX - 2}">${tableSvg(columns, part, width - 2, LIGHT)}</svg>`,
   );
 
-/** Rows of a table that fit into a card of that height, and the height of one with so many rows. */
+/** Returns how many table rows fit into a card of this height; `heightOf` is the inverse. */
 export const rowsIn = (height: number) => Math.floor((height - TITLE_PX - HEAD_PX - 2) / ROW_PX);
 export const heightOf = (rows: number) => TITLE_PX + HEAD_PX + rows * ROW_PX + 2;

@@ -5,7 +5,7 @@ import { CONTENT, type Drawing, GAP, type Page, PICTURE_ROWS, pagesOf, ROW } fro
 import { textWidth } from './svg.ts';
 import { columnsOf } from './table.ts';
 
-/** Rows of a dashboard's table on the pages that continue it. */
+/** The most rows of a dashboard table that the appendix pages show. */
 const APPENDIX_ROWS = 1_000;
 /** Both paddings of a cell, and a margin for rounding. */
 const CELL_PX = 24;
@@ -13,7 +13,7 @@ const BAR_PX = 66;
 const COLUMN_PX_MAX = 420;
 /** Rows that a card may lose to its notice. */
 const NOTICE_ROWS = 2;
-/** The height of a card that the layout does not mention, at the least. */
+/** The minimum height of a card that is missing from the layout. */
 const UNPLACED_PX = 200;
 
 interface Table {
@@ -47,7 +47,7 @@ function columnGroups({ chart, answer }: Table, width: number): number[][] {
   return groups;
 }
 
-/** A table that is wider than the page as several tables, so that no number is cut. */
+/** Splits a table that is wider than the page into several tables, so that no number is truncated. */
 function split(table: Table): Table[] {
   const { chart, answer } = table;
   const groups = columnGroups(table, CONTENT - 2);
@@ -96,7 +96,7 @@ function overflows(table: Table, { spec }: Drawing): boolean {
   return rowsWithinLimit(table) > room || columnGroups(table, width).length > 1;
 }
 
-/** The tables that overflow their cards, one below the other; null if there are none. */
+/** Returns an appendix with the tables that overflow their cards; null if there are none. */
 function appendixOf(drawing: Drawing): Drawing | null {
   const answers: Drawing['answers'] = {};
   const charts = drawing.spec.charts.filter((chart) => {
@@ -115,7 +115,7 @@ function appendixOf(drawing: Drawing): Drawing | null {
   return { ...drawing, title: `${drawing.title}: tables`, flow: true, answers, spec: { charts, layout: [] } };
 }
 
-/** For the message that carries the document: a sentence if rows of the chart are missing from it. */
+/** Returns a notice for the report's message if the document omits rows of the chart. */
 function omission(chart: ChartSpec, drawing: Drawing): string[] {
   const { flow, paged, answers } = drawing;
   const answer = answers[chart.name];

@@ -20,7 +20,7 @@ const VALUES = [
   Infinity,
 ];
 
-it('writes numbers as Intl does', () => {
+it('formats numbers as Intl does', () => {
   const options: Intl.NumberFormatOptions[] = [
     {},
     { maximumFractionDigits: 4 },
@@ -42,7 +42,7 @@ it('writes numbers as Intl does', () => {
       ]);
 });
 
-it('writes times as Intl does', () => {
+it('formats times as Intl does', () => {
   const day = { day: 'numeric', month: 'short', year: 'numeric' } as const;
   const second = { ...day, hour: '2-digit', minute: '2-digit', second: '2-digit' } as const;
   for (const option of [
@@ -57,7 +57,7 @@ it('writes times as Intl does', () => {
       );
 });
 
-it('compares numbers in texts by their value', () => {
+it('compares numbers in strings by their value', () => {
   const texts = ['10 to 12', '9 to 12', '9', '100', '2b', '2a'];
   expect(texts.sort(new PlainCollator().compare)).toEqual(['2a', '2b', '9', '9 to 12', '10 to 12', '100']);
 });

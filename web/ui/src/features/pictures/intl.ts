@@ -1,4 +1,6 @@
-/** What pictures need of `Intl`, written as `en-GB` has it, for the engine that draws them without a browser. */
+/**
+ * A minimal `en-GB` polyfill of `Intl`, for the JavaScript engine that renders report images on the server.
+ */
 
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec'.split(' ');
 const SYMBOLS: Record<string, string> = {
@@ -32,7 +34,10 @@ const WITH_THOUSANDTHS = 'BHD JOD KWD LYD OMR TND';
 const decimalsOf = (currency: string) =>
   WITHOUT_CENTS.includes(currency) ? 0 : WITH_THOUSANDTHS.includes(currency) ? 3 : 2;
 
-/** The shortest digits that mean `value`, of which `keep` stay, and how many of them stand before the point. */
+/**
+ * Rounds the shortest decimal representation of `value` to `keep` digits. Also returns the position of the
+ * point.
+ */
 function rounded(value: number, keep: (point: number) => number): { digits: string; point: number } {
   const [mantissa = '', exponent = '0'] = value.toExponential().split('e');
   const digits = mantissa.replace('.', '');
@@ -45,7 +50,7 @@ function rounded(value: number, keep: (point: number) => number): { digits: stri
   return { digits: up, point: point + up.length - kept.length };
 }
 
-/** @internal */
+/** A polyfill of `Intl.NumberFormat`. @internal */
 export class PlainNumberFormat {
   private readonly options: Intl.NumberFormatOptions;
 
@@ -82,7 +87,7 @@ function plain({ digits, point }: { digits: string; point: number }, fill: numbe
   return whole.replace(/\B(?=(\d{3})+$)/g, ',') + (fraction && `.${fraction}`);
 }
 
-/** Times are written in UTC. @internal */
+/** A polyfill of `Intl.DateTimeFormat` that always formats in UTC. @internal */
 export class PlainDateTimeFormat {
   private readonly options: Intl.DateTimeFormatOptions;
 
@@ -111,7 +116,7 @@ export class PlainDateTimeFormat {
 
 const parts = (text: string): string[] => text.match(/\d+|\D+/g) ?? [];
 
-/** Compares texts so that `9 to 12` comes before `10 to 12`. @internal */
+/** A polyfill of numeric `Intl.Collator`: `9 to 12` sorts before `10 to 12`. @internal */
 export class PlainCollator {
   readonly compare = (one: string, other: string): number => {
     const [a, b] = [parts(one), parts(other)];

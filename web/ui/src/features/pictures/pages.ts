@@ -16,7 +16,7 @@ import {
 import { cut, text } from './svg.ts';
 import { columnsOf } from './table.ts';
 
-/** A4, lying; a dashboard is as wide as on a usual screen. */
+/** A4 landscape, at a width that matches a dashboard on a typical screen. */
 const WIDTH = 1240;
 const HEIGHT = 876;
 const MARGIN = 24;
@@ -30,26 +30,26 @@ export const GAP = 12;
 
 const CHART_PX = 328;
 const FIGURE_PX = 88;
-/** Texts between charts are read as a letter is: larger than on a card, in lines that the eye can follow. */
+/** Text between charts uses a larger font and a limited line length, for readability. */
 const READING_PX = 840;
 const READING_SCALE = 1.25;
-/** No page ends with fewer rows of a table that goes on. */
+/** The fewest rows of a continued table that may end a page. */
 const ROWS_MIN = 3;
-/** Rows of a table in one picture, which nobody turns pages of. */
+/** The most rows of a table in a single, unpaged image. */
 export const PICTURE_ROWS = 50;
 const NOTHING: Answer = { columns: [], rows: [] };
 
-/** What is to be drawn. */
+/** The content and layout of a report, as the Java server sends it. */
 export interface Drawing {
   title: string;
-  /** Below the title: what it is narrowed to, and of when it is. */
+  /** The line below the title: the active filters and the time of the data. */
   note: string;
   spec: Pick<DashboardSpec, 'charts' | 'layout' | 'tabs'>;
-  /** Below one another, each as high as it needs; otherwise as the layout says. */
+  /** Whether to stack the charts at their natural heights instead of using the dashboard layout. */
   flow: boolean;
-  /** By name of chart. */
+  /** Query results by chart name. */
   answers: Record<string, Answer>;
-  /** On pages of one size; otherwise one picture of everything. */
+  /** Whether to render fixed-size pages instead of a single image. */
   paged: boolean;
 }
 
@@ -66,7 +66,7 @@ interface Piece {
   svg: string;
 }
 
-/** The charts of a tab, where the dashboard has them. */
+/** Renders the charts of a tab at their dashboard positions. */
 function placed({ spec, answers }: Drawing, tab: string): Piece[] {
   const column = (CONTENT + GAP) / 12;
   return layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
@@ -79,7 +79,7 @@ function placed({ spec, answers }: Drawing, tab: string): Piece[] {
   });
 }
 
-/** Puts pieces one below the other, and knows how much room is left where the next one would stand. */
+/** Stacks blocks vertically and tracks the space that is left on the current page. */
 class Column {
   readonly pieces: Piece[] = [];
   private y = 0;
@@ -102,7 +102,7 @@ class Column {
   }
 }
 
-/** One below the other. Texts and tables go on over as many pages as they need. */
+/** Stacks the charts vertically. Text and tables continue over as many pages as they need. */
 function flowing({ title, spec, answers, paged }: Drawing): Piece[] {
   const column = new Column(paged);
   spec.charts.forEach((chart, i) => {
@@ -118,7 +118,7 @@ function flowing({ title, spec, answers, paged }: Drawing): Piece[] {
   return column.pieces;
 }
 
-/** `above`: the heading above it, which it does not repeat. */
+/** Adds a text block. A leading heading that equals the page title `above` is omitted. */
 function addText(chart: ChartSpec, above: string, column: Column) {
   const lines = linesOf(chart.text ?? '', READING_PX, READING_SCALE);
   if (lines[0]?.bold && lines[0].content === above) lines.shift();
@@ -126,7 +126,7 @@ function addText(chart: ChartSpec, above: string, column: Column) {
     const fits = linesIn(column.left, READING_SCALE);
     const count = Math.min(lines.length - from, fits > 0 ? fits : linesIn(ROOM, READING_SCALE));
     const part = lines.slice(from, from + count);
-    // A heading belongs to what is below it.
+    // Do not leave a heading at the bottom of a page.
     if (part.length > 1 && from + count < lines.length && part.at(-1)?.bold) part.pop();
     column.add(textHeight(part.length, READING_SCALE), textSvg(part, READING_SCALE));
     from += part.length;
@@ -148,7 +148,7 @@ function addTable(chart: ChartSpec, answer: Answer, paged: boolean, column: Colu
   }
 }
 
-/** Begins a page with each piece that would not end on the one before. */
+/** Splits blocks into pages. A block that does not fit starts a new page. */
 function broken(pieces: Piece[], paged: boolean): Piece[][] {
   const pages: Piece[][] = [[]];
   let start = 0;
@@ -176,7 +176,7 @@ function pageSvg(pieces: Piece[], heading: string, foot: string, height: number)
   };
 }
 
-/** Everything as pages, or as one picture. */
+/** Renders a report as pages, or as a single image. */
 export function pagesOf(drawing: Drawing): Page[] {
   const { title, note, spec, flow, paged } = drawing;
   const tabs = flow || !spec.tabs?.length ? [{ name: '', title: '' }] : spec.tabs;

@@ -1,7 +1,7 @@
 import { setPlatformAPI } from 'echarts/core';
 import { escapeHtml, FONT } from '../charts/option.ts';
 
-/** The width of a text in pixels. */
+/** Returns the width of a string in pixels. */
 export type Measure = (text: string, size: number, bold: boolean) => number;
 
 const DEFAULT_SIZE = 12;
@@ -9,13 +9,13 @@ const BOLD = 600;
 
 let widthOf: Measure = (text, size) => text.length * size * 0.55;
 
-/** Says how wide texts are, to ECharts too. Without a browser nobody else knows. */
+/** Sets the text measurer for this module and for ECharts, which cannot measure text without a browser. */
 export function measureWith(measure: Measure) {
   widthOf = measure;
   setPlatformAPI({
     measureText: (text: string, font?: string) => {
       const size = Number(/([\d.]+)px/.exec(font ?? '')?.[1] ?? DEFAULT_SIZE);
-      // ECharts takes the width of this character for the height of a line.
+      // ECharts uses the width of this character as the line height.
       if (text === '国') return { width: size };
       const weight = /\b(bold|[1-9]00)\b/.exec(font ?? '')?.[1] ?? '400';
       return { width: measure(text ?? '', size, weight === 'bold' || Number(weight) >= BOLD) };
@@ -27,11 +27,11 @@ export interface TextStyle {
   size?: number;
   bold?: boolean;
   fill: string;
-  /** Ends at `x` instead of beginning there. */
+  /** Whether the text ends at `x` instead of starting there. */
   end?: boolean;
 }
 
-/** One line of text whose baseline is at `y`. */
+/** Renders one line of text with its baseline at `y`. */
 export function text(x: number, y: number, content: string, style: TextStyle): string {
   const { size = DEFAULT_SIZE, bold = false, fill, end = false } = style;
   return (
@@ -44,7 +44,7 @@ export const round = (value: number) => Math.round(value * 100) / 100;
 
 export const textWidth = (content: string, size = DEFAULT_SIZE, bold = false) => widthOf(content, size, bold);
 
-/** The text, or as much of its beginning as there is room for. */
+/** Truncates a string with an ellipsis to fit `width`. */
 export function cut(content: string, width: number, size = DEFAULT_SIZE, bold = false): string {
   if (widthOf(content, size, bold) <= width) return content;
   let low = 0;
@@ -57,7 +57,7 @@ export function cut(content: string, width: number, size = DEFAULT_SIZE, bold = 
   return low === 0 ? '' : `${content.slice(0, low).trimEnd()}…`;
 }
 
-/** The text in lines that are no wider than `width`. */
+/** Wraps text into lines no wider than `width`. */
 export function wrap(content: string, width: number, size = DEFAULT_SIZE, bold = false): string[] {
   const lines: string[] = [];
   for (const paragraph of content.split('\n')) {

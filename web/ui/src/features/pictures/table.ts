@@ -10,25 +10,25 @@ export const HEAD_PX = 28;
 export const ROW_PX = 24;
 const PADDING = 10;
 const BAR_PX = 56;
-/** Rows that decide how wide a column is. */
+/** The number of rows that are sampled to size a column. */
 const SAMPLE = 200;
 const COLUMN_PX_MIN = 40;
 /** A column of strings may shrink to this width. */
 const TEXT_PX_MIN = 110;
-/** A table of few columns does not spread them over the whole width. */
+/** Limits how far the columns of a narrow table are stretched. */
 const STRETCH_MAX = 3;
-/** A text longer than this is cut, so that it leaves room for other columns. */
+/** Longer text is truncated, to leave room for other columns. */
 const COLUMN_PX_MAX = 420;
 
 interface Column {
   title: string;
   right: boolean;
   cells: string[];
-  /** Shares of the largest, for bars. */
+  /** Each value as a fraction of the largest, for bar cells. */
   shares?: number[];
 }
 
-/** The texts of a table, column by column, as the page shows them. */
+/** Formats the cells of a table by column, as the web page shows them. */
 export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
   if (spec.type === 'PivotTable') {
     const { corners, columns, rows } = pivot(spec, data);
@@ -70,7 +70,7 @@ function preferred(column: Column): number {
 
 const narrowest = (column: Column) => Math.min(preferred(column), column.right ? Infinity : TEXT_PX_MIN);
 
-/** How wide each column is. If space is short, columns of strings shrink before columns of numbers. */
+/** Returns the column widths. If space is short, string columns shrink before numeric columns. */
 function widths(columns: Column[], width: number): number[] {
   const sum = (sizes: number[]) => sizes.reduce((all, one) => all + one, 0);
   const wanted = columns.map(preferred);
@@ -81,7 +81,9 @@ function widths(columns: Column[], width: number): number[] {
   return least.map((one, i) => one + ((wanted[i] ?? one) - one) * share);
 }
 
-/** How many of the first columns fit into `width`: numbers whole, strings at least with their beginning. */
+/**
+ * Returns how many leading columns fit into `width`, with numbers complete and strings possibly truncated.
+ */
 export function columnsThatFit(columns: Column[], width: number): number {
   let used = 0;
   const beyond = columns.findIndex((column) => {
@@ -91,7 +93,7 @@ export function columnsThatFit(columns: Column[], width: number): number {
   return beyond < 0 ? columns.length : Math.max(1, beyond);
 }
 
-/** Draws rows `from` to `to` below the heads. */
+/** Renders the header and the rows from `from` to `to`. */
 export function tableSvg(columns: Column[], [from, to]: [number, number], width: number, t: Tokens): string {
   const sizes = widths(columns, width);
   const parts = [`<rect x="0" y="0" width="${width}" height="${HEAD_PX}" fill="${t.sunken}"/>`];
@@ -100,7 +102,7 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
     const size = sizes[i] ?? 0;
     const room = size - 2 * PADDING;
     const at = column.right ? x + size - PADDING : x + PADDING;
-    // Beside the numbers, which end at the right.
+    // The bar goes to the left of the right-aligned numbers.
     const bar = Math.max(
       x + PADDING,
       x + size - 2 * PADDING - BAR_PX - (column.shares ? longest(column) : 0),

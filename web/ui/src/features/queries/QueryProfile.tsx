@@ -12,13 +12,13 @@ import './queries.css';
 interface QueryProfileProps {
   query: QueryStatus;
   onClose?: (() => void) | undefined;
-  /** Without the statement, where it is in sight already. */
+  /** Omits the SQL, for pages that already show it. */
   brief?: boolean;
 }
 
 const millis = (micros: number) => duration(micros / 1000);
 
-/** What a query took and touched. */
+/** Shows the timings, I/O statistics and tables of a query. */
 export function QueryProfile({ query, onClose, brief = false }: QueryProfileProps) {
   const { stats } = query;
   const times = [
@@ -28,7 +28,7 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
   ];
   const longest = Math.max(...times.map((t) => t.micros), 1);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <aside className="profile scroll" aria-label="Query profile" tabIndex={0}>
       <div className="row">
         <h2 className="grow">Profile</h2>
@@ -42,11 +42,11 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
       {query.error && <ErrorNote error={new WeirError(400, { ...query.error, queryId: query.id })} />}
       <div className="key-facts">
         <div>
-          <b>{millis(stats.totalMicros)}</b>in all, {millis(stats.cpuMicros)} CPU
+          <b>{millis(stats.totalMicros)}</b>total, {millis(stats.cpuMicros)} CPU
         </div>
         <div>
           <b>{bytes(stats.bytesRead)}</b>read
-          {stats.bytesFetched > 0 && `, ${bytes(stats.bytesFetched)} fetched for it`}
+          {stats.bytesFetched > 0 && `, ${bytes(stats.bytesFetched)} fetched`}
         </div>
         <div>
           <b>{exact(stats.rowsReturned)}</b>
@@ -54,7 +54,7 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
         </div>
         <div>
           <b>{stats.cacheHit ? 'cache' : millis(stats.planMicros)}</b>
-          {stats.cacheHit ? 'not run again' : 'to plan'}
+          {stats.cacheHit ? 'not executed' : 'to plan'}
         </div>
       </div>
       <Pruning query={query} />
@@ -89,10 +89,10 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
         ))}
         <dt>Submitted</dt>
         <dd>{dateTime(query.submittedEpochMillis)}</dd>
-        <dt>Id</dt>
+        <dt>ID</dt>
         <dd className="row">
           <span className="mono ell">{query.id}</span>
-          <CopyButton text={query.id} label="Copy query id" />
+          <CopyButton text={query.id} label="Copy query ID" />
         </dd>
       </dl>
       {!brief && (
@@ -109,7 +109,7 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
   );
 }
 
-/** Boxes shown for files; more would be too thin to see. */
+/** The most boxes in the file pruning bar; more would be too thin to see. */
 const BOXES_MAX = 40;
 
 function Pruning({ query: { stats } }: { query: QueryStatus }) {

@@ -17,7 +17,7 @@ const TONES: Record<QueryStatus['state'], string> = {
   CANCELLED: '',
 };
 
-/** Where a query is, as a word with its colour. */
+/** Shows the state of a query as a colored tag. */
 export function StateTag({ query }: { query: QueryStatus }) {
   return <span className={`tag ${TONES[query.state]}`}>{WORDS[query.state]}</span>;
 }

@@ -10,7 +10,7 @@ import { RunState } from './ReportsPage.tsx';
 
 const REFETCH_MILLIS = 2000;
 
-/** One report: send it now, pause it, look at what would be sent, and its history. */
+/** Shows the run history of a report, with actions to preview, pause and send it. */
 export function ReportPage({ slug }: { slug: string }) {
   const client = useQueryClient();
   const report = useQuery({
@@ -49,7 +49,7 @@ export function ReportPage({ slug }: { slug: string }) {
               type="button"
               className="btn"
               disabled={!data.editable || pause.isPending}
-              title={data.editable ? undefined : 'Set suspend in the file that this report comes from.'}
+              title={data.editable ? undefined : 'Set spec.suspend in the file that defines this report.'}
               onClick={() => pause.mutate(data)}
             >
               {paused ? 'Resume' : 'Pause'}
@@ -70,18 +70,18 @@ export function ReportPage({ slug }: { slug: string }) {
           <ErrorNote error={report.error ?? run.error ?? pause.error} />
         )}
         {report.isPending && <Loading />}
-        {run.isSuccess && <p role="status">It is on its way: {run.data.id}</p>}
-        {data?.runs.length === 0 && <p className="mut">It has not run yet.</p>}
+        {run.isSuccess && <p role="status">Report queued as job {run.data.id}</p>}
+        {data?.runs.length === 0 && <p className="mut">This report has not run yet.</p>}
         {data && data.runs.length > 0 && (
           <section className="card scroll" aria-label="Runs">
             <table className="t roomy">
               <thead>
                 <tr>
-                  <th title={`Times in ${zone()}`}>Began</th>
+                  <th title={`Times in ${zone()}`}>Started</th>
                   <th>State</th>
                   <th className="r">Sent to</th>
-                  <th className="r">Took</th>
-                  <th>What happened</th>
+                  <th className="r">Duration</th>
+                  <th>Details</th>
                 </tr>
               </thead>
               <tbody>

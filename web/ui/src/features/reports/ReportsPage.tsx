@@ -8,16 +8,16 @@ import { dateTime, zone } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 
 const TONES: Record<ReportRun['state'], string> = { SENT: 'ok', QUIET: '', FAILED: 'bad' };
-const WORDS: Record<ReportRun['state'], string> = { SENT: 'sent', QUIET: 'not needed', FAILED: 'failed' };
+const WORDS: Record<ReportRun['state'], string> = { SENT: 'sent', QUIET: 'skipped', FAILED: 'failed' };
 
-/** What became of a run, in a word. */
+/** Shows the outcome of a report run as a colored tag. */
 export const RunState = ({ run }: { run: ReportRun }) => (
   <span className={`tag ${TONES[run.state]}`} title={run.message}>
     {WORDS[run.state]}
   </span>
 );
 
-/** Every report: what is sent to people by itself. */
+/** Lists the scheduled reports. */
 export function ReportsPage() {
   const reports = useQuery({ queryKey: ['reports'], queryFn: listReports });
   useEffect(() => {
@@ -35,8 +35,8 @@ export function ReportsPage() {
         {reports.isPending && <Loading />}
         {reports.data?.length === 0 && (
           <p className="mut">
-            There is no report yet. A <code>Report</code> sends a dashboard or a query by mail, to a chat or
-            to a bucket: <code>./weir apply -f examples/reports</code> makes the first ones.
+            No reports yet. A <code>Report</code> sends a dashboard or a query by email, to a chat or to a
+            bucket. For examples, run <code>./weir apply -f examples/reports</code>.
           </p>
         )}
         {reports.data && reports.data.length > 0 && (

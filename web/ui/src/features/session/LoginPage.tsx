@@ -7,7 +7,7 @@ import { Logo } from '../../ui/Logo.tsx';
 import { nextOf, SESSION_KEY, tokenOf } from './session.ts';
 import './login.css';
 
-/** Signs in with the token of a link at once, or with one that is pasted. */
+/** Signs in automatically with the token of a sign-in link, or with a pasted token. */
 export function LoginPage() {
   const client = useQueryClient();
   const [, navigate] = useLocation();
@@ -36,7 +36,7 @@ export function LoginPage() {
     const linked = tokenOf(window.location.hash);
     if (!linked || started.current) return;
     started.current = true;
-    // The token leaves the address bar and the history before anything else happens.
+    // Remove the token from the address bar and the history first.
     window.history.replaceState(null, '', window.location.pathname + window.location.search);
     void enter(linked);
   }, [enter]);

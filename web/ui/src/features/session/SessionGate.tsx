@@ -5,10 +5,7 @@ import { onSignedOut, WeirError } from '../../api/client.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useSession } from './session.ts';
 
-/**
- * Lets its children start at once, in parallel with asking who is signed in, and leads to the sign-in page
- * when nobody is.
- */
+/** Renders its children while the session is still loading, and redirects to the sign-in page on a 401. */
 export function SessionGate({ children }: { children: ReactNode }) {
   const session = useSession();
   const client = useQueryClient();

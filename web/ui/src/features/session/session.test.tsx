@@ -11,7 +11,7 @@ describe('links', () => {
     expect(tokenOf('')).toBeNull();
   });
 
-  it('should lead only into this app', () => {
+  it('should redirect only within this app', () => {
     expect(nextOf('?next=%2Fd%2Fx%3Ff.a%3D1')).toBe('/d/x?f.a=1');
     expect(nextOf('?next=https://evil.example')).toBe('/');
     expect(nextOf('?next=//evil.example')).toBe('/');
@@ -43,7 +43,7 @@ describe('LoginPage', () => {
       </QueryClientProvider>,
     );
 
-  it('should sign in by link and take the token out of the address', async () => {
+  it('should sign in by link and remove the token from the URL', async () => {
     window.history.replaceState(null, '', '/login?next=%2Fsql#token=good');
     show();
     await waitFor(() => expect(window.location.pathname).toBe('/sql'));
@@ -51,7 +51,7 @@ describe('LoginPage', () => {
     expect(window.location.href).not.toContain('good');
   });
 
-  it('should say why not, and take a pasted link', async () => {
+  it('should show a sign-in error, and accept a pasted link', async () => {
     window.history.replaceState(null, '', '/login');
     show();
     await userEvent.type(screen.getByLabelText(/Token/), 'bad');

@@ -3,15 +3,15 @@ import { loadSession } from '../../api/index.ts';
 
 export const SESSION_KEY = ['session'];
 
-/** Who is signed in. */
+/** Loads the session of the current user. */
 export const useSession = () =>
   useQuery({ queryKey: SESSION_KEY, queryFn: loadSession, staleTime: Infinity });
 
-/** The token that a sign-in link carries after `#`; it never reaches a server log. */
+/** Extracts the token from a sign-in link's fragment, which browsers never send to a server. */
 export const tokenOf = (hash: string): string | null =>
   new URLSearchParams(hash.replace(/^#/, '')).get('token');
 
-/** Where to go after signing in: only an address of this app. */
+/** Returns the redirect target after sign-in. Only paths within this app are accepted. */
 export function nextOf(search: string): string {
   const next = new URLSearchParams(search).get('next') ?? '/';
   return /^\/(?![/\\])/.test(next) && !next.startsWith('/login') ? next : '/';

@@ -9,13 +9,13 @@ interface RoleGrantsProps<T> {
   what: 'dashboard' | 'notebook';
   owner: string;
   grants: ContentGrant[];
-  /** Whether it cannot be changed here. */
+  /** Whether the grants are read-only. */
   fixed: boolean;
   save: (grants: ContentGrant[]) => Promise<T>;
   onSaved: (answer: T) => unknown;
 }
 
-/** Which roles may see and change a dashboard or notebook. */
+/** Edits which roles can view or edit a dashboard or notebook. */
 export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved }: RoleGrantsProps<T>) {
   const roles = useRoles();
   const save = useMutation({ mutationFn: store, onSuccess: onSaved });
@@ -26,9 +26,9 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
       <h3>Roles</h3>
       <p className="t2">
         {grants.length === 0
-          ? `Everybody may see it. Its owner (${owner}) and administrators may change it.`
-          : `Besides its owner (${owner}) and administrators, only these roles may see it.`}{' '}
-        Each reader gets the rows that they may see.
+          ? `All users can view this ${what}. Its owner (${owner}) and administrators can edit it.`
+          : `Only these roles, the owner (${owner}) and administrators can view this ${what}.`}{' '}
+        Each user sees only the rows that they are allowed to read.
       </p>
       <ul className="grants">
         {grants.map((grant) => (
@@ -36,7 +36,7 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
             <b className="ell grow">{grant.role}</b>
             <select
               className="field"
-              aria-label={`What ${grant.role} may do`}
+              aria-label={`Permission of ${grant.role}`}
               disabled={disabled}
               value={grant.privileges.includes('Update') ? 'Update' : 'Select'}
               onChange={(event) => {
@@ -44,8 +44,8 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
                 save.mutate(grants.map((one) => (one === grant ? { ...one, privileges } : one)));
               }}
             >
-              <option value="Select">may see it</option>
-              <option value="Update">may see and change it</option>
+              <option value="Select">can view</option>
+              <option value="Update">can edit</option>
             </select>
             <button
               type="button"
@@ -62,8 +62,8 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
       </ul>
       {fixed ? (
         <p className="t2">
-          Only its owner and administrators change this. A {what} from a file or Git says it there, in{' '}
-          <code>grants</code>.
+          Only the owner and administrators can change sharing. For a {what} that is managed by a file or Git,
+          set <code>grants</code>.
         </p>
       ) : (
         free.length > 0 && (
@@ -84,7 +84,7 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
         )
       )}
       {!fixed && roles.length === 0 && (
-        <p className="t2">There is no role that you could choose. Administrators make them.</p>
+        <p className="t2">No roles are available. Ask an administrator to create one.</p>
       )}
       {save.error && <ErrorNote error={save.error} />}
     </section>

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { listRoles } from '../../api/index.ts';
 import { useSession } from '../session/session.ts';
 
-/** Roles to choose from: all for administrators, for everybody else their own. */
+/** Returns the selectable roles: all roles for an administrator, otherwise the user's own. */
 export function useRoles(): string[] {
   const session = useSession();
   const admin = session.data?.admin === true;
@@ -10,7 +10,7 @@ export function useRoles(): string[] {
   return admin ? (all.data ?? []).map((role) => role.name) : (session.data?.roles ?? []);
 }
 
-/** Whether the reader decides who else may see and change something: its owner and administrators do. */
+/** Whether the current user can change sharing, which requires being the owner or an administrator. */
 export function useOwns(owner: string): boolean {
   const session = useSession();
   return session.data?.admin === true || session.data?.principal === owner;

@@ -4,7 +4,7 @@ import { activeHotkeys, setSingleKeys, singleKeysOn } from '../../ui/hotkeys.ts'
 
 const written = (keys: string) => keys.replace('mod+k', 'Ctrl+K').replace('ctrl+', 'Ctrl+').split(/[ +]/);
 
-/** Every key that works on this screen. */
+/** Lists the keyboard shortcuts of the current page. */
 export function KeysHelp({ onClose }: { onClose: () => void }) {
   const [keys] = useState(activeHotkeys);
   const [singles, setSingles] = useState(singleKeysOn);
@@ -37,7 +37,7 @@ export function KeysHelp({ onClose }: { onClose: () => void }) {
             setSingles(event.target.checked);
           }}
         />
-        Single letters are shortcuts
+        Enable single-key shortcuts
       </label>
     </Dialog>
   );

@@ -22,7 +22,7 @@ import { objectPath, PLACES } from './places.ts';
 interface Entry {
   id: string;
   title: string;
-  /** The title with what was looked for marked. */
+  /** The title with the search matches highlighted. */
   marked?: ReactNode;
   detail?: ReactNode;
   icon: typeof Table;
@@ -66,12 +66,12 @@ function useCommands(navigate: (path: string) => void, onKeys: () => void): Entr
 const marked = (parts: TextPart[]) =>
   parts.map((part, i) => (part.found ? <mark key={i}>{part.text}</mark> : part.text));
 
-/** Where a hit leads: to the cell in its notebook, to the dashboard of a chart. */
+/** Navigates to a search hit. A cell opens its notebook, and a chart opens its dashboard. */
 function openHit({ kind, slug, part }: SearchHit, navigate: (path: string) => void) {
   if (kind !== 'cell') navigate(objectPath(kind === 'chart' ? 'dashboard' : kind, slug));
   else {
     navigate(`${objectPath('notebook', slug)}#${part}`);
-    // The notebook may be open already.
+    // Focus the cell explicitly, because the notebook may already be open.
     requestAnimationFrame(() => document.getElementById(part)?.focus());
   }
 }
@@ -91,7 +91,7 @@ const hitEntry = (hit: SearchHit, navigate: (path: string) => void): Entry => ({
   run: () => openHit(hit, navigate),
 });
 
-/** Objects, columns and commands by name. */
+/** The command palette, which searches content, columns and commands. */
 export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () => void }) {
   const [, navigate] = useLocation();
   const [text, setText] = useState('');
@@ -118,11 +118,11 @@ export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () =
     c.title.toLowerCase().includes(text.trim().toLowerCase()),
   );
   const found = asked === '' ? [] : (hits.data ?? []).map((hit) => hitEntry(hit, navigate));
-  /** A person leads to what they made, which is looked for here. */
+  /** Returns the user name of a user entry. Selecting one searches for that user's content. */
   const personOf = (entry: Entry) => /^person\/(.+)\/$/.exec(entry.id)?.[1];
   const entries = [...queries, ...found, ...commands].slice(0, SHOWN);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new text starts at its first entry.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reset the selection when the text changes.
   useEffect(() => setAt(0), [text]);
 
   const choose = (entry: Entry | undefined) => {
@@ -161,7 +161,7 @@ export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () =
       />
       <div id="palette-list" role="listbox" aria-label="Results">
         {entries.map((entry, i) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the input keeps the focus and hears the keys.
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the input keeps the focus and handles key events.
           <div
             key={entry.id}
             id={`palette-${i}`}
@@ -179,7 +179,7 @@ export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () =
           </div>
         ))}
       </div>
-      {entries.length === 0 && <p className="note mut">Nothing is called “{text}”.</p>}
+      {entries.length === 0 && <p className="note mut">No results for “{text}”.</p>}
     </Dialog>
   );
 }

@@ -11,7 +11,7 @@ import './shell.css';
 
 const railKey = (workbench: boolean) => `weir.rail.${workbench ? 'workbench' : 'reading'}`;
 
-/** Whether the bar is the narrow rail; remembered for each kind of screen. */
+/** Whether the sidebar is collapsed to a rail. Stored separately for workbench and reading pages. */
 function useRail(workbench: boolean): [boolean, () => void] {
   const [, redraw] = useState(0);
   const stored = localStorage.getItem(railKey(workbench));
@@ -23,7 +23,7 @@ function useRail(workbench: boolean): [boolean, () => void] {
   return [rail, toggle];
 }
 
-/** The frame around every page: places on the left, palette, keys. */
+/** The layout around every page: sidebar, command palette and global shortcuts. */
 export function Shell({ children }: { children: ReactNode }) {
   const [path, navigate] = useLocation();
   const [rail, toggleRail] = useRail(placeOf(path)?.workbench ?? false);
@@ -32,8 +32,8 @@ export function Shell({ children }: { children: ReactNode }) {
 
   useHotkeys([
     { keys: 'mod+k', does: 'Search or jump to', run: () => setOpen('palette'), inInputs: true },
-    { keys: '?', does: 'Keys of this screen', run: () => setOpen('keys') },
-    { keys: '[', does: 'Narrow or widen the left bar', run: toggleRail },
+    { keys: '?', does: 'Show keyboard shortcuts', run: () => setOpen('keys') },
+    { keys: '[', does: 'Collapse or expand the sidebar', run: toggleRail },
     ...PLACES.map((place) => ({
       keys: `g ${place.letter}`,
       does: `Go to ${place.title}`,
@@ -41,7 +41,7 @@ export function Shell({ children }: { children: ReactNode }) {
     })),
   ]);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of page closes what lies over it.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: close overlays when the page changes.
   useEffect(close, [path]);
 
   return (

@@ -11,7 +11,7 @@ interface SideBarProps {
   path: string;
   rail: boolean;
   onSearch: () => void;
-  /** Absent in the drawer, which has one width. */
+  /** Collapses or expands the sidebar; undefined in the mobile drawer. */
   onToggle?: () => void;
 }
 
@@ -24,11 +24,11 @@ const initials = (name: string) =>
     .map((word) => word[0]?.toUpperCase() ?? '')
     .join('');
 
-/** Places, favourites and who is signed in. */
+/** The main navigation: sections, favorites and the current user. */
 export function SideBar({ path, rail, onSearch, onToggle }: SideBarProps) {
   const here = placeOf(path);
   const session = useSession();
-  // Favourites are an ornament of the bar: the page's own data goes first.
+  // Load favorites after the session, so that the page's own requests go first.
   const home = useQuery({ queryKey: ['home'], queryFn: loadHome, enabled: !rail && session.isSuccess });
   const favourites = home.data?.favourites ?? [];
   return (
@@ -64,7 +64,7 @@ export function SideBar({ path, rail, onSearch, onToggle }: SideBarProps) {
       ))}
       {favourites.length > 0 && !rail && (
         <>
-          <h2 className="side-head">Favourites</h2>
+          <h2 className="side-head">Favorites</h2>
           {favourites.map((item) => {
             const Icon = FAVOURITE_ICONS[item.kind.toLowerCase()] ?? Table;
             return (
@@ -118,8 +118,8 @@ function Me({ onToggle, rail }: { onToggle?: (() => void) | undefined; rail: boo
         <button
           type="button"
           className="btn ghost small icon"
-          aria-label={rail ? 'Widen the left bar' : 'Narrow the left bar'}
-          title={`${rail ? 'Widen' : 'Narrow'} the left bar ([)`}
+          aria-label={rail ? 'Expand the sidebar' : 'Collapse the sidebar'}
+          title={`${rail ? 'Expand' : 'Collapse'} the sidebar ([)`}
           onClick={onToggle}
         >
           <PanelLeft size={14} aria-hidden="true" />

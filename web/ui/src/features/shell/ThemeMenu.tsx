@@ -2,10 +2,10 @@ import { Monitor, Moon, Sun } from '../../ui/icons.ts';
 import { chooseTheme, type ThemeChoice, useThemeChoice } from '../../ui/theme.ts';
 
 const NEXT: Record<ThemeChoice, ThemeChoice> = { system: 'light', light: 'dark', dark: 'system' };
-const NAMES: Record<ThemeChoice, string> = { system: 'as the system', light: 'light', dark: 'dark' };
+const NAMES: Record<ThemeChoice, string> = { system: 'system', light: 'light', dark: 'dark' };
 const ICONS = { system: Monitor, light: Sun, dark: Moon };
 
-/** Goes round: as the system, light, dark. */
+/** A button that cycles through the system, light and dark themes. */
 export function ThemeMenu() {
   const choice = useThemeChoice();
   const Icon = ICONS[choice];

@@ -1,6 +1,6 @@
 import { Activity, Database, House, LayoutDashboard, Mail, NotebookPen, Terminal } from '../../ui/icons.ts';
 
-/** A place of the left bar. `workbench` screens start with the narrow rail. */
+/** A section in the sidebar. In `workbench` sections the sidebar is collapsed by default. */
 export interface Place {
   path: string;
   title: string;
@@ -19,16 +19,16 @@ export const PLACES: Place[] = [
   { path: '/activity/queries', title: 'Activity', letter: 'a', icon: Activity, workbench: false },
 ];
 
-/** Pages that belong to a place without lying under its address. */
+/** Maps top-level paths to the section that they belong to, where the two differ. */
 const ELSEWHERE: Record<string, string> = { new: 'd', explore: 'd', connections: 'catalog' };
 
-/** The place that an address belongs to. */
+/** Returns the section that a path belongs to. */
 export function placeOf(path: string): Place | undefined {
   const first = (text: string) => ELSEWHERE[text.split('/')[1] ?? ''] ?? text.split('/')[1] ?? '';
   return PLACES.find((place) => first(place.path) === first(path));
 }
 
-/** The address of an object that the API names by kind and slug. */
+/** Returns the path of an object that the API identifies by kind and slug. */
 export function objectPath(kind: string, slug: string): string {
   const encoded = slug.split('/').map(encodeURIComponent).join('/');
   switch (kind.toLowerCase()) {

@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate';
 import { parse } from 'yaml';
 
-/** Fields of a YAML file that somebody else's program wrote: nothing is certain. */
+/** The unvalidated fields of a YAML file in the export. */
 export type Fields = Record<string, unknown>;
 
 export const fieldsOf = (value: unknown): Fields =>
@@ -45,7 +45,7 @@ function parseFile(path: string, text: string): Fields {
   }
 }
 
-/** Reads the zip file that Superset's "Export" makes. */
+/** Reads the zip file that Superset's "Export" produces. */
 export function readArchive(zip: Uint8Array): Archive {
   let files = 0;
   let bytes = 0;
@@ -63,14 +63,14 @@ export function readArchive(zip: Uint8Array): Archive {
   } catch (cause) {
     throw new Error(
       cause instanceof RangeError
-        ? 'The archive is larger than an export of dashboards should be. Export fewer at a time.'
-        : 'The file is not a zip archive. Choose what “Export” in Superset has saved.',
+        ? 'The archive has too many files or is too large. Export fewer dashboards at a time.'
+        : 'The file is not a zip archive. Select the file that “Export” in Superset saved.',
     );
   }
   const found: Archive = { dashboards: [], charts: new Map(), datasets: new Map(), dialects: new Map() };
   const decoder = new TextDecoder();
   for (const [path, content] of Object.entries(entries)) {
-    // export_20260101/charts/Late_flights_12.yaml
+    // Paths look like export_20260101/charts/Late_flights_12.yaml.
     const kind = /(?:^|\/)(dashboards|charts|datasets|databases)\//.exec(path)?.[1];
     if (!kind) continue;
     const fields = parseFile(path, decoder.decode(content));
@@ -80,6 +80,6 @@ export function readArchive(zip: Uint8Array): Archive {
     else found[kind as 'charts' | 'datasets'].set(textOf(fields.uuid), fields);
   }
   if (found.dashboards.length === 0)
-    throw new Error('There is no dashboard in the archive. In Superset, export dashboards, not charts.');
+    throw new Error('The archive contains no dashboards. In Superset, export dashboards, not charts.');
   return found;
 }

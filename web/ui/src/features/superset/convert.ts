@@ -23,15 +23,18 @@ import type { RowCountProbe } from './translation.ts';
 export interface Converted {
   spec: DashboardSpec;
   report: ImportReport;
-  /** By chart name. */
+  /** Row count probes by chart name. */
   probes: Map<string, RowCountProbe>;
 }
 
-/** What the server found out about an earlier conversion of the same dashboard. Names are stable between conversions. */
+/**
+ * The server's validation results for an earlier conversion of the same dashboard. Names are stable between
+ * conversions.
+ */
 export interface Findings {
-  /** Reasons by chart name. */
+  /** Rejection reasons by chart name. */
   rejectedCharts: Map<string, string>;
-  /** Reasons by filter name. */
+  /** Rejection reasons by filter name. */
   rejectedFilters: Map<string, string>;
   /** Names of the charts that have more rows than their probe's limit. */
   overLimit: Set<string>;

@@ -29,7 +29,7 @@ export interface FilteredChart {
 interface Restriction {
   /** The equivalent control, or the reason why there is none. */
   control: Pick<FilterSpec, 'type' | 'default'> | string;
-  /** The default in words; empty if there is none. */
+  /** A description of the default; empty if there is none. */
   summary: string;
   /** The columns that Superset restricts in a chart; none if the filter does not affect it. */
   columnsOf(chart: FilteredChart): string[];

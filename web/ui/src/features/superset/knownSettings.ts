@@ -7,7 +7,7 @@ const METADATA = words(`
   cache_timeout chart_id dashboardId dashboards datasource queryFields slice_id slice_name temporal_columns_lookup
   time_range_endpoints viz_type`);
 
-/** Settings that affect only colours, labels, sizes, number formats, display order or interaction. */
+/** Settings that affect only colors, labels, sizes, number formats, display order or interaction. */
 const APPEARANCE = words(`
   align_pn allow_rearrange_columns allow_render_html autozoom bottom_margin canvas_image_rendering cell_padding
   cell_radius cell_size colOrder color_by color_picker color_pn color_scheme color_scheme_domain column_config
@@ -59,7 +59,7 @@ export const DATASET_KEYS = words(`
   description external_url extra fetch_values_predicate filter_select_enabled folders is_managed_externally
   main_dttm_col metrics normalize_columns params schema sql table_name template_params uuid version`);
 
-/** Keys of a dashboard file and of its `metadata` that are translated, or are bookkeeping or colours. */
+/** Keys of a dashboard file and of its `metadata` that are translated, or are bookkeeping or colors. */
 export const DASHBOARD_KEYS = words(`
   certification_details certified_by chart_configuration color_namespace color_scheme color_scheme_domain
   dashboard_title description expanded_slices external_url filter_bar_orientation global_chart_configuration

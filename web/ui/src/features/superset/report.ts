@@ -16,7 +16,7 @@ export interface ChartReport {
 /** Everything that an import did not translate. */
 export interface ImportReport {
   charts: ChartReport[];
-  /** About filters, the layout and the dashboard's own settings. */
+  /** Differences in filters, the layout and the dashboard's own settings. */
   notes: string[];
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readArchive } from './archive.ts';
 import { convert } from './convert.ts';
 
-/** An export as Superset writes it: a folder named after the moment, a file for each object. */
+/** An export as Superset writes it: a timestamped directory with one file per object. */
 const DATASET = `
 table_name: flights
 main_dttm_col: date
@@ -105,7 +105,7 @@ const converted = () => {
   return convert(read, read.dashboards[0] ?? {}, 'local');
 };
 
-describe('an export of Superset', () => {
+describe('a Superset export', () => {
   it('should become charts with plain SQL', () => {
     const { spec } = converted();
     const [line, text, share] = spec.charts;
@@ -117,7 +117,7 @@ describe('an export of Superset', () => {
     expect(share?.encoding?.value).toBe('share');
   });
 
-  it('should keep places, tabs, filters and how often it asks', () => {
+  it('should preserve the layout, tabs, filters and refresh interval', () => {
     const { spec } = converted();
     expect(spec.tabs).toEqual([
       { name: 'overview', title: 'Overview' },
@@ -141,7 +141,7 @@ describe('an export of Superset', () => {
     expect(spec.refresh).toEqual({ everySeconds: 60 });
   });
 
-  it('should say what could not be taken over, and why', () => {
+  it('should report what was not imported, and why', () => {
     const { report, spec } = converted();
     expect(report.charts.map(({ status, reasons }) => [status, ...reasons])).toEqual([
       ['exact'],
@@ -159,7 +159,7 @@ describe('an export of Superset', () => {
     );
   });
 
-  it('should refuse other files in words', () => {
+  it('should reject other files with an explanation', () => {
     expect(() => readArchive(strToU8('apiVersion: x'))).toThrow('not a zip archive');
     expect(() => readArchive(zipSync({ 'a/charts/x.yaml': strToU8('a: 1') }))).toThrow('no dashboard');
   });

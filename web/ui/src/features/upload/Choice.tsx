@@ -4,9 +4,9 @@ interface TextFieldProps {
   label: string;
   value: string;
   placeholder?: string | undefined;
-  /** Whether it has the focus from the start. */
+  /** Whether the field is focused when it mounts. */
   focused?: boolean;
-  /** Called when the text is finished: by Enter, or when the field is left. */
+  /** Called on Enter or when the field loses the focus. */
   onDone: (text: string) => void;
 }
 
@@ -31,17 +31,17 @@ export function TextField({ label, value, placeholder, focused = false, onDone }
 
 interface ChoiceProps {
   label: string;
-  /** Of the list, or any other text. */
+  /** One of the choices, or a custom value. */
   value: string;
   choices: (readonly [value: string, title: string])[];
-  /** An example of what may be written instead; absent: nothing. */
+  /** The placeholder for a custom value. If undefined, custom values are not allowed. */
   example?: string | undefined;
   onChange: (value: string) => void;
 }
 
 const ANOTHER = '\0another';
 
-/** A list whose last entry lets one write a value that it does not have. */
+/** A select whose last entry switches to a text field for a custom value. */
 export function Choice({ label, value, choices, example, onChange }: ChoiceProps) {
   const [writing, setWriting] = useState(false);
   if (writing) {
@@ -65,7 +65,7 @@ export function Choice({ label, value, choices, example, onChange }: ChoiceProps
           {title}
         </option>
       ))}
-      {example !== undefined && <option value={ANOTHER}>another…</option>}
+      {example !== undefined && <option value={ANOTHER}>other…</option>}
     </select>
   );
 }

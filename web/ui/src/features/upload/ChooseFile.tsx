@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Upload } from '../../ui/icons.ts';
 import './upload.css';
 
-/** A button that asks for a file; one may also be dropped anywhere on the page. */
+/** A file picker button. A file can also be dropped anywhere on the page. */
 export function ChooseFile({ onFile }: { onFile: (file: File) => void }) {
   const input = useRef<HTMLInputElement>(null);
   const [over, setOver] = useState(false);
@@ -29,7 +29,7 @@ export function ChooseFile({ onFile }: { onFile: (file: File) => void }) {
     <>
       {many && (
         <span role="alert" className="sm bad">
-          One file at a time, please.
+          Drop one file at a time.
         </span>
       )}
       <button type="button" className="btn" onClick={() => input.current?.click()}>

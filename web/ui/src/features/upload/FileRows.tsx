@@ -27,10 +27,10 @@ interface FileRowsProps {
   onChange: (change: Partial<Choices>) => void;
 }
 
-/** The first rows of the file; in the head, what each column becomes. */
+/** Previews the first rows of the file. The header configures the target of each column. */
 export function FileRows({ preview, columns, choices, onChange }: FileRowsProps) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className="card scroll file-rows" aria-label="Columns and first rows" tabIndex={0}>
       <table className="t">
         <thead>
@@ -68,9 +68,9 @@ function ColumnHead({ column, columns, choices, onChange }: ColumnHeadProps) {
   if (target.columns) {
     return (
       <>
-        <span className="ell">{column.from} goes to</span>
+        <span className="ell">{column.from} maps to</span>
         <Choice
-          label={`Column of the table for ${column.from}`}
+          label={`Table column for ${column.from}`}
           value={column.name}
           choices={target.columns.map((name) => [name, name])}
           onChange={rename}

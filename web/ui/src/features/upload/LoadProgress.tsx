@@ -9,19 +9,19 @@ interface LoadProgressProps {
   onCancel: () => void;
 }
 
-/** How far a file is: on its way to the server, then into the table. */
+/** Shows the progress of the upload, then of the load into the table. */
 export function LoadProgress({ size, progress, onCancel }: LoadProgressProps) {
   const [startedAt] = useState(Date.now);
   const sending = 'sent' in progress;
   const percent = sending ? (100 * progress.sent) / Math.max(size, 1) : progress.status.stats.percent;
   const words = sending
-    ? [`Sending ${Math.floor(percent)}%`, `${bytes(progress.sent)} of ${bytes(size)}`]
+    ? [`Uploading ${Math.floor(percent)}%`, `${bytes(progress.sent)} of ${bytes(size)}`]
     : ['Loading', ...progressWords(progress.status, Date.now() - startedAt)];
   return (
     <div className="load-progress">
       <span className="sr" role="status">
         {sending
-          ? `Sending, ${Math.floor(percent / 25) * 25}% done`
+          ? `Uploading, ${Math.floor(percent / 25) * 25}% done`
           : `Loading, ${announced(progress.status)}`}
       </span>
       <span className="tn ell grow" aria-hidden="true">
@@ -33,7 +33,7 @@ export function LoadProgress({ size, progress, onCancel }: LoadProgressProps) {
       <div
         className={`prog ${percent < 0 ? 'unknown' : ''}`}
         role="progressbar"
-        aria-label="Progress of the load"
+        aria-label="Load progress"
         aria-valuemin={0}
         aria-valuemax={100}
         aria-valuenow={percent < 0 ? undefined : Math.round(percent)}

@@ -2,7 +2,7 @@ import { exact } from '../../ui/format.ts';
 import { CircleCheck } from '../../ui/icons.ts';
 import type { Loaded } from './load.ts';
 
-/** What the server had to say about a file that is loaded. */
+/** Shows the outcome of a load: row counts, rejected rows and the server's notes. */
 export function LoadedNote({ loaded, onOpen }: { loaded: Loaded; onOpen: () => void }) {
   const { rows, rejected, report, notes } = loaded;
   return (
@@ -13,8 +13,8 @@ export function LoadedNote({ loaded, onOpen }: { loaded: Loaded; onOpen: () => v
       </h2>
       {rejected > 0 && (
         <p>
-          {exact(rejected)} {rejected === 1 ? 'row was' : 'rows were'} left out. All of them are in the object{' '}
-          <span className="mono">{report}</span> of the warehouse's store.
+          {exact(rejected)} {rejected === 1 ? 'row was' : 'rows were'} rejected. The rejected rows are in the
+          object <span className="mono">{report}</span> in the warehouse's object store.
         </p>
       )}
       <ul>

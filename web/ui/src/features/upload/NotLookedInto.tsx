@@ -6,7 +6,7 @@ interface NotLookedIntoProps {
   onChange: (change: Partial<Choices>) => void;
 }
 
-/** In place of the columns of a file that is too large to be sent twice. */
+/** Replaces the preview of a file that is too large to upload twice. */
 export function NotLookedInto({ choices, onChange }: NotLookedIntoProps) {
   const setKey = (text: string) =>
     onChange({
@@ -17,14 +17,12 @@ export function NotLookedInto({ choices, onChange }: NotLookedIntoProps) {
     });
   return (
     <>
-      <p className="sm t2">
-        The file is too large for a look into it. Its columns keep their names and types.
-      </p>
+      <p className="sm t2">The file is too large to preview. Its columns keep their names and types.</p>
       {!choices.target.columns && (
         <TextField
-          label="Columns of the key"
+          label="Primary key columns"
           value={choices.key?.join(', ') ?? ''}
-          placeholder="Columns of the key, as id, day"
+          placeholder="Primary key columns, e.g. id, day"
           onDone={setKey}
         />
       )}

@@ -1,7 +1,7 @@
 import { CircleAlert, TriangleAlert } from '../../ui/icons.ts';
 import type { FileNote } from './api.ts';
 
-/** What the server says about the file: a warning, or why it cannot be loaded like this. */
+/** Shows a warning or error that the server reported for the file. */
 export function Note({ note: { message, refuses } }: { note: FileNote }) {
   return (
     <p className="file-note" role={refuses ? 'alert' : undefined}>

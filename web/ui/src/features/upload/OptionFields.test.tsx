@@ -19,7 +19,7 @@ const fields = (given: Record<string, string>) => {
   return onChange;
 };
 
-it('should show what was found out, and what the server says at its option', () => {
+it('should show detected values, and server messages next to their option', () => {
   fields({});
   expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Delimiter' }).value).toBe(';');
   const note = screen.getByRole('alert');
@@ -27,7 +27,7 @@ it('should show what was found out, and what the server says at its option', () 
   expect(note.parentElement?.contains(screen.getByRole('combobox', { name: 'Dates' }))).toBe(true);
 });
 
-it('should take a value that is not in the list, and take one back', async () => {
+it('should accept a custom value, and reset it', async () => {
   const onChange = fields({ decimal: 'comma' });
   await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Delimiter' }), 'another…');
   await userEvent.keyboard('::{Enter}');

@@ -6,13 +6,13 @@ import { Note } from './Note.tsx';
 import type { FileOption } from './options.ts';
 import { optionIn } from './plan.ts';
 
-/** What the server said, with the option that settles it. */
+/** An error and the option that resolves it. */
 export interface Failure {
   error: unknown;
   option: string | undefined;
 }
 
-/** The option that an explained refusal names, so that it is shown there. */
+/** Finds the option that an error mentions, so that the error is shown next to that option. */
 export function failureFrom(error: unknown, shown: string[]): Failure {
   const text = error instanceof WeirError ? `${error.message} ${error.hint}` : '';
   return { error, option: optionIn(text, shown) };
@@ -20,9 +20,9 @@ export function failureFrom(error: unknown, shown: string[]): Failure {
 
 interface OptionFieldsProps {
   fields: FileOption[];
-  /** What somebody has said. */
+  /** The options that the user has set. */
   given: Options;
-  /** What the server has found out. */
+  /** The options that the server has detected. */
   found: Options;
   notes: FileNote[];
   failures: Failure[];
@@ -31,7 +31,7 @@ interface OptionFieldsProps {
 
 const AUTOMATIC = '\0automatic';
 
-/** Options with what the server says about each of them below it. */
+/** The form fields of file options, each followed by its warnings and errors. */
 export function OptionFields({ fields, given, found, notes, failures, onChange }: OptionFieldsProps) {
   const change = (name: string, value: string | undefined) => {
     const { [name]: _, ...others } = given;
@@ -44,7 +44,7 @@ export function OptionFields({ fields, given, found, notes, failures, onChange }
         const failed = failures.filter((failure) => failure.option === name);
         const value = given[name] ?? found[name];
         return (
-          <div key={name} className={said.length + failed.length > 0 ? 'told' : undefined}>
+          <div key={name} className={said.length + failed.length > 0 ? 'wide' : undefined}>
             <span aria-hidden="true">{label}</span>
             {choices ? (
               <Choice
@@ -58,7 +58,7 @@ export function OptionFields({ fields, given, found, notes, failures, onChange }
               <TextField
                 label={label}
                 value={value ?? ''}
-                placeholder={example && `as ${example}`}
+                placeholder={example && `e.g. ${example}`}
                 onDone={(text) => text !== (value ?? '') && change(name, text || undefined)}
               />
             )}

@@ -6,11 +6,11 @@ import type { Failure } from './OptionFields.tsx';
 interface RemarksProps {
   failures: Failure[];
   notes: FileNote[];
-  /** Why it cannot be loaded yet. */
+  /** A client-side validation error that prevents loading. */
   problem: string | undefined;
 }
 
-/** What is to be said about the file as a whole. */
+/** Shows the errors and warnings that concern the whole file. */
 export function Remarks({ failures, notes, problem }: RemarksProps) {
   return (
     <>

@@ -4,12 +4,12 @@ import type { Target } from './plan.ts';
 interface TargetFieldsProps {
   catalog: Catalog | undefined;
   target: Target;
-  /** Name for a new table. */
+  /** The suggested name for a new table. */
   proposed: string;
   onChange: (target: Target) => void;
 }
 
-/** The table that the file goes to: a new one, or one of the catalog. */
+/** Selects the target table of a load: a new table or an existing one. */
 export function TargetFields({ catalog, target, proposed, onChange }: TargetFieldsProps) {
   const namespaces = catalog?.namespaces ?? [];
   const choose = (place: string) => {
@@ -23,7 +23,7 @@ export function TargetFields({ catalog, target, proposed, onChange }: TargetFiel
   };
   return (
     <div className="option-fields">
-      <div className="told">
+      <div className="wide">
         <span aria-hidden="true">Table</span>
         <select
           className="field"
@@ -64,7 +64,7 @@ export function TargetFields({ catalog, target, proposed, onChange }: TargetFiel
             <span aria-hidden="true">Name</span>
             <input
               className="field"
-              aria-label="Name of the table"
+              aria-label="Table name"
               value={target.name}
               onChange={(event) => onChange({ ...target, name: event.target.value })}
             />

@@ -18,7 +18,7 @@ const preview: FilePreview = {
 };
 const done = { id: 'q1', state: 'SUCCEEDED', stats: { percent: 100 } };
 
-/** Takes files as the server does, and keeps where they were sent to. */
+/** Fakes XMLHttpRequest for uploads, and records the request URLs. */
 class TestingRequest {
   static sent: string[] = [];
   upload = {};
@@ -45,14 +45,14 @@ const answers: Record<string, unknown> = {
 
 afterEach(() => vi.unstubAllGlobals());
 
-it('should make the table as it was described, load the file and lead there', async () => {
+it('should create the table as configured, load the file and open the table', async () => {
   const asked: string[] = [];
   vi.stubGlobal('XMLHttpRequest', TestingRequest);
   vi.stubGlobal('fetch', async (url: string, { body }: RequestInit) => {
     if (body) asked.push(JSON.parse(String(body)).sql);
     return new Response(JSON.stringify(answers[url]));
   });
-  // The Blob of jsdom cannot be read.
+  // jsdom's Blob cannot be read.
   const file = { name: 'people.csv', size: 14, lastModified: 0, slice: () => new Response('id,n') };
   const onClose = vi.fn();
   render(

@@ -29,13 +29,13 @@ import { useLoad } from './useLoad.ts';
 
 interface UploadPageProps {
   file: File;
-  /** The table that was open. */
+  /** The namespace and table that were open in the catalog, used as the default target. */
   namespace: string | undefined;
   table: string | undefined;
   onClose: () => void;
 }
 
-/** Loads a file into a table, after a look at how it would be read. */
+/** Previews how a file will be parsed and loads it into a table. */
 export function UploadPage(props: UploadPageProps) {
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
   useEffect(() => {
@@ -98,7 +98,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
   const notes = (found?.notes ?? []).filter(
     (note) => !note.refuses || note.option !== 'onError' || options.onError !== 'report',
   );
-  const fields = { given: options, found: found?.options ?? {}, notes, failures };
+  const fields = { explicit: options, detected: found?.options ?? {}, notes, failures };
   const setOptions = (given: Choices['options']) => change({ options: given });
 
   const problem = problemOf(columns, target, catalog);
@@ -134,10 +134,10 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
         <div className="page-body upload" inert={isLoading}>
           <form
             className="card scroll"
-            aria-label="How to load it"
+            aria-label="Load options"
             onSubmit={(event) => event.preventDefault()}
           >
-            <h2>Into</h2>
+            <h2>Destination</h2>
             <TargetFields
               catalog={catalog}
               target={target}
@@ -151,7 +151,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
               }
             />
             <OptionFields fields={loading} {...fields} onChange={setOptions} />
-            <h2>How the file is written</h2>
+            <h2>File format</h2>
             <OptionFields fields={reading} {...fields} onChange={setOptions} />
           </form>
           <div className="upload-main" aria-busy={preview.isFetching}>
@@ -164,10 +164,10 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
             )}
             {numbered && (
               <p className="sm t2">
-                No column is the key yet. Rows will be numbered in a new column, {numberColumn(columns)}.
+                No primary key is selected. Rows will be numbered in a new column, {numberColumn(columns)}.
               </p>
             )}
-            {preview.isPending && <Loading label="Looking into the file" />}
+            {preview.isPending && <Loading label="Previewing the file" />}
             {found && <FileRows preview={found} columns={columns} choices={choices} onChange={change} />}
             {preview.data === null && <NotLookedInto choices={choices} onChange={change} />}
           </div>

@@ -4,20 +4,20 @@ import type { QueryStatus } from '../../api/types.ts';
 export interface FileColumn {
   name: string;
   type: string;
-  /** Column of the table that it goes to; null: none, or the table is new. */
+  /** The table column that it maps to; null if there is none or the table is new. */
   tableColumn?: string | null;
 }
 
-/** What the sender should look at before loading. */
+/** A warning or error to review before loading. */
 export interface FileNote {
   message: string;
-  /** That settles it. */
+  /** The option that resolves it. */
   option?: string | null;
-  /** The file cannot be loaded like this. */
+  /** Whether the file cannot be loaded with the current options. */
   refuses: boolean;
 }
 
-/** How a file would be loaded. */
+/** The detected format, columns and first rows of a file. */
 export interface FilePreview {
   format: string;
   options: Record<string, string>;
@@ -29,16 +29,16 @@ export interface FilePreview {
 
 export type Options = Record<string, string>;
 
-/** So much of a text says how all of it is written. */
+/** The prefix of a text file that is uploaded for the preview. */
 const PART_BYTES = 1_000_000;
 
-/** Parquet files and workbooks are sent whole: above this, nobody looks into them first. */
+/** Parquet files and workbooks must be uploaded whole, so larger ones are not previewed. */
 const WHOLE_BYTES_MAX = 100_000_000;
 
-/** How files begin that cannot be read in part: Parquet, workbooks, and workbooks of old. */
+/** The magic bytes of formats that cannot be read from a prefix: Parquet, XLSX and XLS. */
 const WHOLE = ['PAR1', 'PK\u0003\u0004', '\u00d0\u00cf\u0011\u00e0'];
 
-/** Asks how a file would be loaded; null when it is too large to ask. */
+/** Requests a preview of a file; null if the file is too large to preview. */
 export async function previewFile(
   file: File,
   table: string,
@@ -54,7 +54,7 @@ export async function previewFile(
   return (await sendFile(address('/uploads/preview', {}, query), part, { signal })) as FilePreview;
 }
 
-/** Sends a file to be loaded; answers the query that loads it. */
+/** Uploads a file and returns the query that loads it. */
 export async function uploadFile(
   file: File,
   table: string,

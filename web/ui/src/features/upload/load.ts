@@ -13,18 +13,18 @@ import { tableName } from '../../ui/sql.ts';
 import { uploadFile } from './api.ts';
 import type { Request, Target } from './plan.ts';
 
-/** How far a load is: bytes that have gone, then the query that loads them. */
+/** The progress of a load: first the bytes uploaded, then the status of the load query. */
 export type Progress = { sent: number } | { status: QueryStatus };
 
 export interface Loaded {
   rows: number;
   rejected: number;
-  /** Where the rows are that were left out. */
+  /** The object that contains the rejected rows. */
   report: string | null;
   notes: string[];
 }
 
-/** Waits until a query is over; its failure is thrown. */
+/** Waits for a query to finish, and throws if it did not succeed. */
 async function finish(started: QueryStatus, listener: (status: QueryStatus) => void = () => {}) {
   const ended = isFinal(started.state)
     ? started
@@ -50,7 +50,7 @@ async function sendAndLoad(
   let query: QueryStatus | undefined;
   const stop = () => {
     if (query) void cancelQuery(query.id);
-    // The server may have all of it and have begun: its answer says what is to be cancelled.
+    // Once the upload is complete the load may have started, so wait for the response and cancel its query.
     else if (sent < file.size) sending.abort(signal.reason);
   };
   signal.addEventListener('abort', stop);
@@ -66,7 +66,7 @@ async function sendAndLoad(
   const [rows, rejected, report, notes] = (await loadRows(query.id, 0, 1)).rows[0] ?? [];
   return {
     rows: Number(rows),
-    // Only the count comes when there is nothing to tell.
+    // The result has only the row count if there is nothing else to report.
     rejected: Number(rejected ?? 0),
     report: report ? String(report) : null,
     notes: String(notes ?? '')
@@ -75,13 +75,13 @@ async function sendAndLoad(
   };
 }
 
-/** Removes the table that was made for a file that was then refused, unless somebody has written to it. */
+/** Drops the table that was created for a rejected file, unless it has been written to since. */
 async function dropEmpty({ namespace, name }: Target) {
   const { snapshots } = await loadTable(namespace, name);
   if (snapshots === 0) await finish(await submitQuery({ sql: `DROP TABLE ${tableName(namespace, name)}` }));
 }
 
-/** Loads a file: all of it or nothing. */
+/** Loads a file atomically. */
 export async function load(
   file: File,
   target: Target,
@@ -93,7 +93,7 @@ export async function load(
   try {
     return await sendAndLoad(file, target, request, tell, signal);
   } catch (error) {
-    // Without an answer, the load may still be going on.
+    // If there was no response, the load may still be running.
     const refused = error instanceof WeirError && error.status !== 0;
     if (request.create && refused) await dropEmpty(target);
     throw error;

@@ -1,27 +1,27 @@
-/** An option of a file as the form has it. Names are those of the server. */
+/** A file option in the upload form. `name` is the server's name for the option. */
 export interface FileOption {
   name: string;
   label: string;
-  /** Absent: any text. */
+  /** The predefined values; undefined for a free-text option. */
   choices?: (readonly [value: string, title: string])[];
-  /** An example of another value that may be written. */
+  /** An example of a custom value. */
   example?: string;
-  /** Formats that it is for; absent: every one but Parquet. */
+  /** The formats that the option applies to; by default, all except Parquet. */
   formats?: string[];
 }
 
 const TEXT = ['csv'];
 const ROWS = ['csv', 'xlsx'];
 
-/** How the file is written, most used first. */
+/** Options that describe the file's format, most common first. */
 export const READING: FileOption[] = [
   { name: 'sheet', label: 'Sheet', formats: ['xlsx'] },
   {
     name: 'header',
-    label: 'Names of columns',
+    label: 'Header row',
     choices: [
-      ['true', 'above the rows'],
-      ['false', 'not in the file'],
+      ['true', 'yes'],
+      ['false', 'no'],
     ],
     formats: ROWS,
   },
@@ -32,14 +32,14 @@ export const READING: FileOption[] = [
       [',', 'comma'],
       [';', 'semicolon'],
       ['\\t', 'tab'],
-      ['|', 'bar |'],
+      ['|', 'pipe |'],
     ],
     example: '::',
     formats: TEXT,
   },
   {
     name: 'encoding',
-    label: 'Character set',
+    label: 'Encoding',
     choices: [
       ['utf-8', 'UTF-8'],
       ['windows-1252', 'Windows-1252'],
@@ -51,7 +51,7 @@ export const READING: FileOption[] = [
   },
   {
     name: 'decimal',
-    label: 'Decimal sign',
+    label: 'Decimal separator',
     choices: [
       ['point', 'point, 1.5'],
       ['comma', 'comma, 1,5'],
@@ -59,7 +59,7 @@ export const READING: FileOption[] = [
   },
   {
     name: 'dateFormat',
-    label: 'Dates',
+    label: 'Date format',
     choices: [
       ['dmy', 'day, month, year'],
       ['mdy', 'month, day, year'],
@@ -67,8 +67,8 @@ export const READING: FileOption[] = [
     ],
     example: '%d.%m.%Y',
   },
-  { name: 'timestampFormat', label: 'Times with a date', example: '%d.%m.%Y %H:%M' },
-  { name: 'null', label: 'Missing value', choices: [['', 'also an empty text']], example: 'n/a' },
+  { name: 'timestampFormat', label: 'Timestamp format', example: '%d.%m.%Y %H:%M' },
+  { name: 'null', label: 'Null value', choices: [['', 'empty string']], example: 'n/a' },
   {
     name: 'quote',
     label: 'Quote',
@@ -81,29 +81,29 @@ export const READING: FileOption[] = [
   },
   {
     name: 'escape',
-    label: 'Before a quote inside',
+    label: 'Escape character',
     choices: [
       ['"', '"'],
       ['\\', '\\'],
-      ['', 'nothing'],
+      ['', 'none'],
     ],
     formats: TEXT,
   },
-  { name: 'comment', label: 'Remarks begin with', example: '#', formats: TEXT },
-  { name: 'skip', label: 'Lines to leave out above', example: '2', formats: ROWS },
+  { name: 'comment', label: 'Comment prefix', example: '#', formats: TEXT },
+  { name: 'skip', label: 'Skip rows', example: '2', formats: ROWS },
   { name: 'headerLine', label: 'Header line', example: '3', formats: ROWS },
   { name: 'skipAfterHeader', label: 'Rows to skip below the header', example: '1', formats: ROWS },
   { name: 'skipFooter', label: 'Rows to skip at the end', example: '1', formats: ROWS },
   {
     name: 'totals',
-    label: 'Rows of totals',
+    label: 'Total rows',
     choices: [
-      ['skip', 'leave out'],
+      ['skip', 'skip'],
       ['keep', 'load as data'],
     ],
     formats: ROWS,
   },
-  { name: 'nullValues', label: 'Several missing values', example: 'n/a,-' },
+  { name: 'nullValues', label: 'Multiple null values', example: 'n/a,-' },
   { name: 'timeZone', label: 'Time zone', example: 'Europe/Oslo' },
   {
     name: 'format',
@@ -118,36 +118,36 @@ export const READING: FileOption[] = [
   },
 ];
 
-/** What happens to rows that do not fit. */
+/** Options that control how invalid and conflicting rows are handled. */
 export const LOADING: FileOption[] = [
   {
     name: 'onError',
-    label: 'A row that cannot be read',
+    label: 'On invalid row',
     choices: [
-      ['fail', 'refuses the file'],
-      ['report', 'is left out and reported'],
+      ['fail', 'reject the file'],
+      ['report', 'skip and report the row'],
     ],
   },
   {
     name: 'onConflict',
-    label: 'A row whose key is there',
+    label: 'On duplicate key',
     choices: [
-      ['error', 'refuses the file'],
-      ['replace', 'replaces the old row'],
+      ['error', 'reject the file'],
+      ['replace', 'replace the existing row'],
     ],
     formats: ['csv', 'json', 'xlsx', 'parquet'],
   },
   {
     name: 'generateKey',
-    label: 'Number the rows in',
-    example: 'name of the key column',
+    label: 'Generate row numbers in',
+    example: 'row_id',
     formats: ['csv', 'json', 'xlsx', 'parquet'],
   },
 ];
 
 const TABLE_IS_THERE = ['onConflict', 'generateKey'];
 
-/** The options that say something about such a file; `sheets` are those of a workbook. */
+/** Returns the options that apply to a file; `sheets` are the sheet names of a workbook. */
 export const optionsFor = (all: FileOption[], format: string, tableIsThere: boolean, sheets: string[] = []) =>
   all
     .filter(

@@ -29,7 +29,7 @@ const choices = (more: Partial<Choices> = {}): Choices => ({
 const request = (file: FilePreview, chosen: Choices) => requestOf(file, plannedColumns(file, chosen), chosen);
 
 describe('a new table', () => {
-  it('should be left to the server when its columns are as the file has them', () => {
+  it('should be created by the server when its columns match the file', () => {
     expect(request(preview, choices())).toEqual({
       options: { header: 'true', delimiter: ';', ifExists: 'fail', primaryKey: 'ID' },
     });
@@ -47,7 +47,7 @@ describe('a new table', () => {
     expect(request(preview, choices({ key: [] })).options).toMatchObject({ generateKey: 'row_id' });
   });
 
-  it('should be made first when a column has another name or type', () => {
+  it('should be created first when a column has another name or type', () => {
     const chosen = choices({ names: { 'Unit price': 'price' }, types: { ID: 'VARCHAR' } });
     expect(request(preview, chosen)).toEqual({
       create: 'CREATE TABLE "default".orders (\n  ID VARCHAR,\n  price DOUBLE,\n  PRIMARY KEY (ID)\n)',
@@ -56,10 +56,10 @@ describe('a new table', () => {
   });
 });
 
-describe('a table that is there', () => {
+describe('an existing table', () => {
   const target = { namespace: 'default', name: 'orders', columns: ['id', 'price'] };
 
-  it('should get columns by name, and the others where they are put', () => {
+  it('should map columns by name, or as the user chose', () => {
     const [id, price] = preview.columns;
     if (!id || !price) throw new Error('no columns');
     const matched = { ...preview, columns: [{ ...id, tableColumn: 'id' }, price] };
@@ -70,7 +70,7 @@ describe('a table that is there', () => {
     });
   });
 
-  it('should get the columns of a file without names in their order', () => {
+  it('should map the columns of a file without a header by position', () => {
     const unnamed = { ...preview, options: { header: 'false' } };
     expect(plannedColumns(unnamed, choices({ target })).map((column) => column.name)).toEqual([
       'id',
@@ -84,7 +84,7 @@ it('should not load two columns into one', () => {
   expect(problemOf(plannedColumns(preview, chosen), chosen.target)).toBe('Two columns are called “id”.');
 });
 
-it('should find the option that a message names', () => {
+it('should find the option that a message mentions', () => {
   expect(optionIn('Say dateFormat=dmy or dateFormat=mdy.', ['decimal', 'dateFormat'])).toBe('dateFormat');
   expect(optionIn('line 3: a=b is no number', ['decimal'])).toBeUndefined();
 });

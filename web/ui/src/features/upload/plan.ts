@@ -2,26 +2,26 @@ import type { Catalog } from '../../api/types.ts';
 import { quoted } from '../../ui/sql.ts';
 import type { FilePreview, Options } from './api.ts';
 
-/** The table that a file is for. */
+/** The table that a file is loaded into. */
 export interface Target {
   namespace: string;
   name: string;
-  /** Its columns when it is there; null: it is to be made. */
+  /** The columns of an existing table; null if the table is to be created. */
   columns: string[] | null;
 }
 
-/** What somebody has chosen; what is missing is as the file has it. */
+/** The user's choices in the upload form. Anything not chosen is taken from the file. */
 export interface Choices {
   target: Target;
   options: Options;
-  /** By the name of the column in the file. */
+  /** Overrides of column names and types, keyed by the column's name in the file. */
   names: Record<string, string>;
   types: Record<string, string>;
-  /** Columns of the file that are the key of a new table; empty: its rows are numbered. */
+  /** The file columns that form the primary key of a new table; if empty, row numbers are generated. */
   key: string[] | undefined;
 }
 
-/** A column of the file and what becomes of it. */
+/** A file column and the table column that it becomes. */
 export interface PlannedColumn {
   from: string;
   name: string;
@@ -29,7 +29,7 @@ export interface PlannedColumn {
   key: boolean;
 }
 
-/** `Sales 2026-Q1.csv.gz` to `sales_2026_q1`. */
+/** Derives a table name from a file name: `Sales 2026-Q1.csv.gz` becomes `sales_2026_q1`. */
 export function nameForTable(fileName: string): string {
   const words = fileName
     .replace(/(\.(csv|tsv|txt|json|jsonl|ndjson|parquet|pq|xlsx|xlsm|xls|gz|zst|zstd))+$/i, '')
@@ -39,13 +39,13 @@ export function nameForTable(fileName: string): string {
   return /^\p{N}/u.test(words) ? `t_${words}` : words || 'upload';
 }
 
-/** The first option that a message names, as in `Say decimal=comma`. */
+/** Returns the first option that a message mentions as `name=value`. */
 export const optionIn = (message: string, known: string[]): string | undefined =>
   [...message.matchAll(/\b([a-zA-Z0-9]+)=/g)]
     .map((match) => match[1] ?? '')
     .find((name) => known.includes(name));
 
-/** A column called id, when the rows that are known have no value twice. */
+/** Suggests the column `id` as the key if it is unique and not null in the preview. */
 function guessKey({ columns, rows }: FilePreview): string[] {
   const at = columns.findIndex((column) => column.name.toLowerCase() === 'id');
   const values = rows.map((row) => row[at]);
@@ -53,10 +53,10 @@ function guessKey({ columns, rows }: FilePreview): string[] {
   return unique ? [columns[at]?.name ?? ''] : [];
 }
 
-/** What becomes of each column of the file, in its order. */
+/** Maps each column of the file to a table column, in file order. */
 export function plannedColumns(preview: FilePreview | null, choices: Choices): PlannedColumn[] {
   const { target, names, types, key } = choices;
-  // Nobody has looked into the file: only what was said is known.
+  // Without a preview, only the key columns that the user entered are known.
   if (!preview) return (key ?? []).map((name) => ({ from: name, name, type: '', key: true }));
   const unnamed = preview.options.header === 'false';
   const keys = key ?? guessKey(preview);
@@ -68,7 +68,7 @@ export function plannedColumns(preview: FilePreview | null, choices: Choices): P
   }));
 }
 
-/** A name for the numbers of the rows that no column has. */
+/** Returns an unused name for the generated row number column. */
 export function numberColumn(columns: PlannedColumn[]): string {
   const taken = columns.map((column) => column.name.toLowerCase());
   let name = 'row_id';
@@ -76,25 +76,25 @@ export function numberColumn(columns: PlannedColumn[]): string {
   return name;
 }
 
-/** Why this cannot be loaded, as far as it can be told here. */
+/** Validates the form in the browser; returns the first error, if any. */
 export function problemOf(columns: PlannedColumn[], target: Target, catalog?: Catalog): string | undefined {
-  if (!target.name.trim()) return 'Name the table.';
+  if (!target.name.trim()) return 'Enter a table name.';
   const taken = catalog?.namespaces
     .find((namespace) => namespace.name === target.namespace)
     ?.tables.some((table) => table.name.toLowerCase() === target.name.toLowerCase());
   if (!target.columns && taken)
-    return `There is a table “${target.name}”. Choose it to add the rows, or write another name.`;
+    return `Table “${target.name}” already exists. Select it to append the rows, or enter another name.`;
   const nameless = columns.find((column) => !column.name.trim());
-  if (nameless) return `Choose a column of the table for “${nameless.from}”.`;
+  if (nameless) return `Select a table column for “${nameless.from}”.`;
   const names = columns.map((column) => column.name.toLowerCase());
   const twice = columns.find((column, at) => names.indexOf(column.name.toLowerCase()) !== at);
-  if (twice) return `Two columns are called “${twice.name}”.`;
+  if (twice) return `Two columns are named “${twice.name}”.`;
   const renamed = columns.some((column) => column.name !== column.from);
   const comma = columns.find((column) => column.name.includes(','));
-  return renamed && comma ? `Leave the comma out of the name “${comma.name}”.` : undefined;
+  return renamed && comma ? `Remove the comma from the name “${comma.name}”.` : undefined;
 }
 
-/** What the server is asked for: a table first, where its columns are not as the file has them. */
+/** The upload options, and a CREATE TABLE to run first if the table's columns differ from the file's. */
 export interface Request {
   create?: string;
   options: Options;
@@ -103,7 +103,7 @@ export interface Request {
 export function requestOf(preview: FilePreview | null, columns: PlannedColumn[], choices: Choices): Request {
   const { target } = choices;
   const options: Options = { ...preview?.options, ...choices.options };
-  // The header's line replaces the number of lines above it that the preview has found.
+  // An explicit header line overrides the number of leading rows that the preview detected.
   if (options.headerLine && !choices.options.skip) delete options.skip;
   if (!target.columns) delete options.onConflict;
   const renamed = columns.some(
@@ -117,7 +117,7 @@ export function requestOf(preview: FilePreview | null, columns: PlannedColumn[],
   if (number) options.generateKey = number;
   const retyped = preview?.columns.some((column, at) => column.type !== columns[at]?.type);
   if (!renamed && !retyped && !keys.some((name) => name.includes(','))) {
-    // The server makes the table: with the rows or not at all, and with types that fit every row.
+    // Let the server create the table: atomically with the load, and with types that fit every row.
     return { options: { ...options, ifExists: 'fail', ...(!number && { primaryKey: keys.join(',') }) } };
   }
   const lines = columns.map((column) => `  ${quoted(column.name)} ${column.type}`);

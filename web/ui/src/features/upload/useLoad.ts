@@ -16,7 +16,7 @@ const cancelled = () =>
     hint: 'Nothing was loaded.',
   });
 
-/** Loads a file, also after the page was left; then nobody is told. */
+/** Loads a file. The load continues if the user leaves the page, but `onLoaded` is then not called. */
 export function useLoad(file: File, onLoaded: (loaded: Loaded, target: Target) => void) {
   const client = useQueryClient();
   const stop = useRef<AbortController>(null);
@@ -27,13 +27,13 @@ export function useLoad(file: File, onLoaded: (loaded: Loaded, target: Target) =
       setProgress({ sent: 0 });
       return load(file, target, request, setProgress, stop.current.signal);
     },
-    // The catalog and what is known of the table are old now.
+    // The cached catalog and table data are now stale.
     onSettled: () => client.invalidateQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'preview' }),
   });
   return {
     start: (order: Order) => mutate(order, { onSuccess: (loaded) => onLoaded(loaded, order.target) }),
     cancel: () => stop.current?.abort(cancelled()),
-    /** Forgets the last failure. */
+    /** Clears the last error. */
     reset,
     isLoading: isPending,
     progress,
