@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
-import { allDrawn, browserForTests, picture } from './browser.mjs';
+import { allRendered, browserForTests, screenshot } from './browser.mjs';
 
 const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const SQL = encodeURIComponent('SELECT origin, count(*) AS flights FROM flights GROUP BY 1');
@@ -10,7 +10,7 @@ const PAGES = {
   login: { path: '/login', signedIn: false, ready: (page) => page.getByRole('heading').waitFor() },
   home: { path: '/', ready: (page) => page.getByRole('heading', { name: 'Recent' }).waitFor() },
   dashboards: { path: '/d', ready: (page) => page.getByRole('table').waitFor() },
-  dashboard: { path: '/d/on-time?f.origin=ORD', ready: allDrawn },
+  dashboard: { path: '/d/on-time?f.origin=ORD', ready: allRendered },
   builder: {
     path: '/explore?table=flights',
     ready: (page) => page.locator('.builder-preview .chart[data-drawn="true"]').waitFor(),
@@ -66,16 +66,16 @@ describe('accessibility', () => {
       await ready(page);
       for (const size of [PHONE, ZOOMED]) {
         await page.setViewportSize(size);
-        await picture(page, `${name}-${size.width}`);
+        await screenshot(page, `${name}-${size.width}`);
         const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
         assert.ok(wide <= 0, `${wide} px too wide at ${size.width} px`);
       }
       await page.setViewportSize(DESK);
-      await picture(page, `${name}-light`);
+      await screenshot(page, `${name}-light`);
       assert.deepEqual(await findings(page), []);
       // The dark theme changes only colors, so check only the color rules.
       await page.emulateMedia({ colorScheme: 'dark' });
-      await picture(page, `${name}-dark`);
+      await screenshot(page, `${name}-dark`);
       assert.deepEqual(await findings(page, ['color-contrast', 'link-in-text-block']), [], 'dark');
       if (signedIn) {
         await page.setViewportSize(PHONE);
@@ -88,7 +88,7 @@ describe('accessibility', () => {
 
   test('an open filter has no serious axe violations', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     await page.getByRole('button', { name: /^Departure/ }).click();
     await page.getByLabel('Departure: first day').waitFor();
     assert.deepEqual(await findings(page), []);

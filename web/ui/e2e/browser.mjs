@@ -90,14 +90,14 @@ export async function eventually(read, isWanted) {
 const SCREENS = new URL('./screens/', import.meta.url).pathname;
 
 /** Saves a screenshot if `WEIR_SCREENS` is set. */
-export async function picture(page, name) {
+export async function screenshot(page, name) {
   if (!process.env.WEIR_SCREENS) return;
   mkdirSync(SCREENS, { recursive: true });
   await page.screenshot({ path: `${SCREENS}${name}.png` });
 }
 
 /** Waits until every chart of the dashboard has loaded and rendered. */
-export async function allDrawn(page) {
+export async function allRendered(page) {
   await page.waitForFunction(() => {
     const cards = [...document.querySelectorAll('.chart-card')];
     const charts = [...document.querySelectorAll('.chart-card .chart')];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { allDrawn, browserForTests, url } from './browser.mjs';
+import { allRendered, browserForTests, url } from './browser.mjs';
 
 const SCRIPT_BYTES_MAX = 800_000;
 const REQUESTS_MAX = 25;
@@ -13,8 +13,8 @@ describe('load budget of a dashboard with a cold cache', () => {
     const requests = [];
     page.on('requestfinished', (request) => requests.push(request));
     await page.goto(`${url}/d/on-time`);
-    await allDrawn(page);
-    const drawn = await page.evaluate(() => performance.now());
+    await allRendered(page);
+    const rendered = await page.evaluate(() => performance.now());
     const sizes = await Promise.all(
       requests.map(async (request) => ({
         type: request.resourceType(),
@@ -24,7 +24,7 @@ describe('load budget of a dashboard with a cold cache', () => {
     const script = sizes.filter((s) => s.type === 'script').reduce((sum, s) => sum + s.bytes, 0);
     // Log the time without asserting it, because it depends on the machine's load.
     console.log(
-      `${requests.length} requests, ${Math.round(script / 1000)} kB of script, all drawn ${Math.round(drawn)} ms after navigation`,
+      `${requests.length} requests, ${Math.round(script / 1000)} kB of script, all drawn ${Math.round(rendered)} ms after navigation`,
     );
     assert.ok(
       requests.length <= REQUESTS_MAX,

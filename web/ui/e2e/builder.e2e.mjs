@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, describe, test } from 'node:test';
-import { allDrawn, browserForTests, picture, token, url } from './browser.mjs';
+import { allRendered, browserForTests, screenshot, token, url } from './browser.mjs';
 
 const title = `Made in the browser ${Date.now()}`;
 const slug = title.toLowerCase().replaceAll(' ', '-');
@@ -11,7 +11,7 @@ const api = (path, init = {}) =>
     headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json', ...init.headers },
   });
 
-const drawn = (page) => page.locator('.builder-preview .chart[data-drawn="true"]').waitFor();
+const rendered = (page) => page.locator('.builder-preview .chart[data-drawn="true"]').waitFor();
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 describe('a dashboard built in the browser', () => {
@@ -21,28 +21,28 @@ describe('a dashboard built in the browser', () => {
   test('is three clicks from an open table', async () => {
     const page = await open('/catalog/default/flights');
     await page.getByRole('link', { name: 'Make a chart' }).click();
-    await drawn(page);
-    await picture(page, 'builder-light');
+    await rendered(page);
+    await screenshot(page, 'builder-light');
     await button(page, 'Save to dashboard').click();
     await page.getByLabel('Its title').fill(title);
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${slug}`);
-    await allDrawn(page);
+    await allRendered(page);
     assert.deepEqual(page.problems, []);
   });
 
   test('gets a chart, a filter, a tab and a new layout, also by keyboard', async () => {
     const page = await open(`/d/${slug}`);
-    await allDrawn(page);
+    await allRendered(page);
     await page.getByRole('link', { name: 'Edit' }).click();
     await button(page, 'Chart').click();
     await page.getByRole('combobox', { name: 'Table' }).selectOption('flights');
-    await drawn(page);
+    await rendered(page);
     await page.getByRole('combobox', { name: 'Group 1' }).selectOption('origin');
     await button(page, 'Ranking').click();
     await page.getByRole('cell', { name: 'ORD' }).waitFor();
-    await drawn(page);
-    await picture(page, 'builder-ranking-light');
+    await rendered(page);
+    await screenshot(page, 'builder-ranking-light');
     await button(page, 'Add to the dashboard').click();
 
     await button(page, 'Filter').click();
@@ -58,10 +58,10 @@ describe('a dashboard built in the browser', () => {
       ([from]) => document.querySelectorAll('.edit-card')[1].getBoundingClientRect().height > from + 20,
       [before.height],
     );
-    await picture(page, 'edit-light');
+    await screenshot(page, 'edit-light');
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${slug}`);
-    await allDrawn(page);
+    await allRendered(page);
 
     // A click on a bar sets the new filter.
     const bars = page.locator('.chart-card').nth(1).locator('.chart');
@@ -74,13 +74,13 @@ describe('a dashboard built in the browser', () => {
 
   test('restores a saved version, and then the newer one', async () => {
     const page = await open(`/d/${slug}`);
-    await allDrawn(page);
+    await allRendered(page);
     const restore = async (choose) => {
       await button(page, 'Menu of this dashboard').click();
       await page.getByRole('menuitem', { name: 'Versions' }).click();
       await choose(page.getByRole('list', { name: 'Saved versions' }).getByRole('button')).click();
       await page.getByText(/^Since version/).waitFor();
-      await picture(page, 'versions-light');
+      await screenshot(page, 'versions-light');
       await button(page, 'Restore this version').click();
       await page.getByRole('dialog').waitFor({ state: 'detached' });
     };
@@ -104,7 +104,7 @@ describe('a dashboard built in the browser', () => {
     await button(page, 'Save').click();
     const dialog = page.getByRole('dialog', { name: /Somebody else/ });
     await dialog.getByText(/The title is/).waitFor();
-    await picture(page, 'conflict-light');
+    await screenshot(page, 'conflict-light');
     await dialog.getByRole('button', { name: 'Save mine over theirs' }).click();
     await page.waitForURL(`${url}/d/${slug}`);
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
@@ -126,7 +126,7 @@ describe('a dashboard built in the browser', () => {
 
   test('round-trips through YAML', async () => {
     const page = await open(`/d/${slug}`);
-    await allDrawn(page);
+    await allRendered(page);
     await button(page, 'Menu of this dashboard').click();
     await page.getByRole('menuitem', { name: 'YAML' }).click();
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
@@ -142,13 +142,13 @@ describe('a dashboard built in the browser', () => {
       .getByLabel('Dashboard file')
       .setInputFiles({ name: 'it.yaml', mimeType: 'application/yaml', buffer: Buffer.from(text) });
     await page.waitForURL(`${url}/d/${slug}`);
-    await allDrawn(page);
+    await allRendered(page);
     assert.equal(await page.locator('.chart-card').count(), 2);
   });
 
   test('is read-only if managed by a file, but can be copied', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     assert.equal(await page.getByRole('link', { name: 'Edit' }).count(), 0);
     await page.getByRole('link', { name: 'Save a copy' }).click();
     await page.getByLabel('Title of the dashboard').waitFor();

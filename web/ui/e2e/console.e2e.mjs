@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { browserForTests, picture, url } from './browser.mjs';
+import { browserForTests, screenshot, url } from './browser.mjs';
 
 const at = (sql) => `/sql/new?sql=${encodeURIComponent(sql)}`;
 const editor = (page) => page.locator('.cm-content');
@@ -25,10 +25,10 @@ describe('console', () => {
     assert.equal(await page.locator('.ag-cell.null').first().innerText(), 'null');
     assert.match(await page.getByTestId('facts').innerText(), /rows/);
     await page.getByRole('complementary', { name: 'Query profile' }).waitFor();
-    await picture(page, 'console-light');
+    await screenshot(page, 'console-light');
     await page.getByRole('tab', { name: 'Chart' }).click();
     await page.locator('.quick-canvas .chart[data-drawn="true"]').waitFor();
-    await picture(page, 'console-chart-light');
+    await screenshot(page, 'console-chart-light');
     assert.deepEqual(page.problems, []);
   });
 
@@ -45,7 +45,7 @@ describe('console', () => {
       await grid.locator('.ag-cell[col-id="0"]', { hasText: last }).last().waitFor();
     }
     await grid.locator('.ag-cell[col-id="0"]', { hasText: /^100000$/ }).waitFor();
-    await picture(page, 'console-100000-light');
+    await screenshot(page, 'console-100000-light');
   });
 
   test('underlines an error at its position, before and after running', async () => {
@@ -56,7 +56,7 @@ describe('console', () => {
     const alert = page.getByRole('alert');
     await alert.getByText(/line 2, column 8/).waitFor();
     await alert.getByText('COLUMN_NOT_FOUND').waitFor();
-    await picture(page, 'console-error-light');
+    await screenshot(page, 'console-error-light');
     await editor(page).click();
     await page.keyboard.press('Control+a');
     await page.keyboard.type('SELECT 1 AS one');
@@ -86,7 +86,7 @@ describe('console', () => {
     const page = await open(at('SELECT count(*) FROM flights a, flights b WHERE a.delay + b.delay > 12'));
     await run(page);
     await page.getByTestId('progress').waitFor();
-    await picture(page, 'console-running-light');
+    await screenshot(page, 'console-running-light');
     await editor(page).click();
     await page.keyboard.press('Control+.');
     await page.getByText('The query was cancelled.').waitFor();
@@ -102,7 +102,7 @@ describe('console', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.type(' WHERE flights.dis');
     await page.locator('.cm-tooltip-autocomplete li', { hasText: 'distance' }).first().waitFor();
-    await picture(page, 'console-complete-light');
+    await screenshot(page, 'console-complete-light');
   });
 
   test('saves a query, and adds a chart of its result to a dashboard in two clicks', async () => {
@@ -124,7 +124,7 @@ describe('console', () => {
     await other.getByRole('button', { name: 'A new dashboard' }).click();
     await other.getByRole('link', { name: 'Open the dashboard' }).click();
     await other.locator('.chart[data-drawn="true"]').waitFor();
-    await picture(other, 'dashboard-from-console-light');
+    await screenshot(other, 'dashboard-from-console-light');
     assert.deepEqual(other.problems, []);
 
     const headers = { 'X-Weir-Request': '1' };
@@ -151,7 +151,7 @@ describe('console', () => {
     const page = await open(at('SELECT count(*) FROM flights WHERE delay > 100'));
     await page.getByRole('button', { name: 'Explain' }).click();
     await page.locator('.plan, .ag-cell').first().waitFor();
-    await picture(page, 'console-explain-light');
+    await screenshot(page, 'console-explain-light');
   });
 
   test('renders in the dark theme', async () => {
@@ -165,6 +165,6 @@ describe('console', () => {
     );
     await run(page);
     await page.locator('.ag-cell').first().waitFor();
-    await picture(page, 'console-dark');
+    await screenshot(page, 'console-dark');
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
-import { allDrawn, browserForTests, picture } from './browser.mjs';
+import { allRendered, browserForTests, screenshot } from './browser.mjs';
 
 const card = (page, name) => page.locator(`[data-chart="${name}"]`);
 const figure = (page, name) => card(page, name).locator('.big-number b').innerText();
@@ -11,7 +11,7 @@ describe('dashboard', () => {
 
   test('renders every chart and shows the freshness of the data', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     assert.equal(await page.locator('.chart-card').count(), 10);
     assert.equal(await figure(page, 'flights'), '3,000,000');
     assert.match(
@@ -19,7 +19,7 @@ describe('dashboard', () => {
       /Data as of .* · \d+ of 10 from cache · [\d.]+ core-s/,
     );
     // A canvas with a single color would be blank.
-    const colours = await page.locator('.chart').evaluateAll((charts) =>
+    const colors = await page.locator('.chart').evaluateAll((charts) =>
       charts.map((chart) => {
         const seen = new Set();
         for (const canvas of chart.querySelectorAll('canvas')) {
@@ -29,18 +29,18 @@ describe('dashboard', () => {
         return seen.size;
       }),
     );
-    assert.equal(colours.length, 4);
+    assert.equal(colors.length, 4);
     assert.ok(
-      colours.every((count) => count > 4),
-      `colours: ${colours}`,
+      colors.every((count) => count > 4),
+      `colours: ${colors}`,
     );
     assert.deepEqual(page.problems, []);
-    await picture(page, 'dashboard-light');
+    await screenshot(page, 'dashboard-light');
   });
 
   test('downloads the rows of a chart and the PDF of the dashboard', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     const download = async (menu, item) => {
       await page.getByRole('button', { name: menu, exact: true }).click();
       const [file] = await Promise.all([
@@ -57,27 +57,27 @@ describe('dashboard', () => {
 
   test('uses the cache on reload, and bypasses it on refresh', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     await page.reload();
-    await allDrawn(page);
+    await allRendered(page);
     assert.match(await page.getByTestId('freshness').innerText(), /10 of 10 from cache/);
     await page.keyboard.press('r');
     await page.waitForFunction(() => document.querySelectorAll('[data-cache="miss"]').length >= 6);
-    await allDrawn(page);
+    await allRendered(page);
     await card(page, 'late-by-day').getByRole('button', { name: /Why\?/ }).click();
     const details = page.getByRole('complementary', { name: /Details of/ });
     await details.getByText('from asking to picture').waitFor();
     assert.match(await details.innerText(), /Run[\s\S]*ms[\s\S]*snapshot \d{10,}/);
-    await picture(page, 'dashboard-details-light');
+    await screenshot(page, 'dashboard-details-light');
   });
 
   test('a filter applies to every chart and is stored in the URL', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     await page.getByRole('button', { name: /^Origin/ }).click();
     await page.getByLabel('Search Origin').fill('ord');
     await page.getByRole('dialog').getByText('ORD').waitFor();
-    await picture(page, 'dashboard-filter-light');
+    await screenshot(page, 'dashboard-filter-light');
     await page.getByRole('checkbox', { name: /ORD/ }).check();
     await page.waitForFunction(
       () => document.querySelector('[data-chart="flights"] b')?.textContent === '166,341',
@@ -85,7 +85,7 @@ describe('dashboard', () => {
     assert.match(page.url(), /f\.origin=ORD/);
     await page.keyboard.press('Escape');
     await page.reload();
-    await allDrawn(page);
+    await allRendered(page);
     assert.equal(await figure(page, 'flights'), '166,341');
     await page.getByRole('button', { name: 'Clear Origin' }).click();
     await page.waitForFunction(
@@ -107,19 +107,19 @@ describe('dashboard', () => {
       .waitFor();
     await page.getByRole('button', { name: /^Departure/ }).click();
     await page.getByLabel('Departure: first day').waitFor();
-    await picture(page, 'dashboard-empty-light');
+    await screenshot(page, 'dashboard-empty-light');
   });
 
   test('a click on a bar cross-filters, and Escape clears the filter', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     const box = await card(page, 'late-by-origin').locator('.chart').boundingBox();
     await page.mouse.click(box.x + box.width * 0.4, box.y + box.height * 0.5);
     await page.waitForURL(/f\.origin=[A-Z]{3}/);
     await page.getByRole('button', { name: 'Clear Origin' }).waitFor();
-    await allDrawn(page);
+    await allRendered(page);
     assert.notEqual(await figure(page, 'flights'), '3,000,000');
-    await picture(page, 'dashboard-cross-light');
+    await screenshot(page, 'dashboard-cross-light');
     await page.mouse.move(0, 0);
     await page.keyboard.press('Escape');
     await page.waitForFunction(() => !window.location.search.includes('f.origin'));
@@ -127,7 +127,7 @@ describe('dashboard', () => {
 
   test('a chart can be viewed as a table', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     await card(page, 'late-by-origin').locator('.chart').focus();
     await page.keyboard.press('v');
     await card(page, 'late-by-origin').getByRole('columnheader', { name: 'late_share' }).waitFor();
@@ -139,7 +139,7 @@ describe('dashboard', () => {
     await page.waitForFunction(
       () => document.querySelectorAll('.chart-card .error-note, .chart-card .note').length === 10,
     );
-    await picture(page, 'dashboard-failed-light');
+    await screenshot(page, 'dashboard-failed-light');
   });
 
   test('a missing dashboard shows an error', async () => {
@@ -160,11 +160,11 @@ describe('dashboard', () => {
 
   test('the dark theme applies from the first paint', async () => {
     const page = await open('/d/on-time', { theme: 'dark' });
-    await allDrawn(page);
+    await allRendered(page);
     assert.equal(
       await page.evaluate(() => getComputedStyle(document.body).backgroundColor),
       'rgb(14, 17, 21)',
     );
-    await picture(page, 'dashboard-dark');
+    await screenshot(page, 'dashboard-dark');
   });
 });

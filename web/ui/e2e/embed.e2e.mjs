@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { describe, test } from 'node:test';
-import { browserForTests, picture, token, url } from './browser.mjs';
+import { browserForTests, screenshot, token, url } from './browser.mjs';
 
 const headers = { Authorization: `Bearer ${token}` };
 
 /** Serves a third-party site on a local port. */
 async function otherSite(html) {
-  const server = createServer((_, answer) => answer.setHeader('Content-Type', 'text/html').end(html()));
+  const server = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(html()));
   await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
   return { address: `http://127.0.0.1:${server.address().port}`, close: () => server.close() };
 }
@@ -26,17 +26,17 @@ describe('an embedded dashboard', () => {
     const stranger = await otherSite(() => `<!doctype html><iframe src="${frame}"></iframe>`);
     const guests = `${url}/api/v1/dashboards/on-time/guests`;
     try {
-      const made = await page.request.post(guests, {
+      const response = await page.request.post(guests, {
         headers,
         data: { role: 'guests', sites: [site.address], lifetimeSeconds: 600 },
       });
       // The server's configured URL may differ from the URL that the test uses.
-      frame = url + new URL((await made.json()).url).pathname;
+      frame = url + new URL((await response.json()).url).pathname;
 
       await page.goto(site.address);
       const inner = page.frameLocator('iframe');
       await inner.locator('.chart[data-drawn="true"]').first().waitFor();
-      await picture(page, 'embedded-light');
+      await screenshot(page, 'embedded-light');
       assert.equal(await inner.getByRole('link').count(), 0);
 
       await page.goto(stranger.address);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import { browserForTests, picture, token, url } from './browser.mjs';
+import { browserForTests, screenshot, token, url } from './browser.mjs';
 
 const table = `visits_${Date.now()}`;
 const headers = {
@@ -108,7 +108,7 @@ describe('a Superset import', () => {
       await section.innerText(),
       /10 translated, 1 changed[\s\S]*resample_rule = 1MS is not translated/,
     );
-    await picture(page, 'superset-import');
+    await screenshot(page, 'superset-import');
     await section.getByRole('button', { name: 'Import' }).click();
     await section.getByRole('link', { name: 'Open' }).click();
     await page.getByRole('heading', { name: '[Changed] resampled' }).waitFor();

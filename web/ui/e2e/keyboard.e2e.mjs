@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { allDrawn, browserForTests, picture, url } from './browser.mjs';
+import { allRendered, browserForTests, screenshot, url } from './browser.mjs';
 
 const focused = (page) =>
   page.evaluate(
@@ -13,7 +13,7 @@ describe('keyboard only', () => {
   test('navigates to every section with shortcuts', async () => {
     const page = await open('/');
     await page.getByRole('heading', { name: 'Home' }).waitFor();
-    for (const [letter, path] of [
+    for (const [character, path] of [
       ['d', '/d'],
       ['n', '/n'],
       ['c', '/catalog'],
@@ -21,14 +21,14 @@ describe('keyboard only', () => {
       ['h', '/'],
     ]) {
       await page.keyboard.press('g');
-      await page.keyboard.press(letter);
+      await page.keyboard.press(character);
       await page.waitForURL(url + path);
     }
     await page.keyboard.press('[');
     await page.getByRole('button', { name: 'Widen the left bar' }).waitFor();
     await page.keyboard.press('?');
     await page.getByRole('dialog', { name: 'Keyboard' }).waitFor();
-    await picture(page, 'keys-light');
+    await screenshot(page, 'keys-light');
     await page.keyboard.press('Escape');
     await page.getByRole('dialog', { name: 'Keyboard' }).waitFor({ state: 'detached' });
   });
@@ -39,14 +39,14 @@ describe('keyboard only', () => {
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill('delay');
     await page.getByRole('option', { name: /delay/ }).first().waitFor();
-    await picture(page, 'palette-light');
+    await screenshot(page, 'palette-light');
     await page.keyboard.press('Enter');
     await page.waitForURL(/\/catalog\/default\/flights/);
   });
 
   test('opens, filters and navigates a dashboard', async () => {
     const page = await open('/d/on-time');
-    await allDrawn(page);
+    await allRendered(page);
     await page.keyboard.press('Tab');
     assert.equal(await focused(page), 'Skip to content');
     await page.keyboard.press('Enter');

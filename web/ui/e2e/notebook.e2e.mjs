@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { browserForTests, eventually, picture, token, url } from './browser.mjs';
+import { browserForTests, eventually, screenshot, token, url } from './browser.mjs';
 
 const title = `Written in the browser ${Date.now()}`;
 const slug = title.toLowerCase().replaceAll(' ', '-');
@@ -13,7 +13,7 @@ const api = (path, init = {}) =>
 const cell = (page, name) => page.getByRole('article', { name, exact: true });
 const button = (place, name) => place.getByRole('button', { name, exact: true });
 const last = (page) => page.locator('.add-cell.last');
-const names = (page) => page.locator('article').evaluateAll((all) => all.map((one) => one.id));
+const names = (page) => page.locator('article').evaluateAll((all) => all.map((item) => item.id));
 const saved = (test) =>
   eventually(
     async () => (await (await api(slug)).json()).resource,
@@ -57,7 +57,7 @@ describe('a notebook edited in the browser', () => {
     await dialog.getByLabel('Cell').selectOption('by-airport');
     await dialog.getByLabel('Title of the chart').fill('Flights by airport');
     await dialog.locator('.chart[data-drawn="true"]').waitFor();
-    await picture(page, 'notebook-chart-light');
+    await screenshot(page, 'notebook-chart-light');
     await button(dialog, 'Add the chart').click();
     await cell(page, 'Flights by airport').locator('.chart[data-drawn="true"]').waitFor();
 
@@ -75,10 +75,10 @@ describe('a notebook edited in the browser', () => {
       'SELECT origin, count(*) AS flights FROM flights WHERE delay > 15 GROUP BY 1',
     );
     await cell(page, 'query').getByText('out of date').waitFor();
-    await picture(page, 'notebook-edit-light');
+    await screenshot(page, 'notebook-edit-light');
     const { spec } = await saved((now) => now.cells[0].sql.includes('delay > 15') && now.cells.length === 4);
     assert.deepEqual(
-      spec.cells.map((one) => one.type),
+      spec.cells.map((item) => item.type),
       ['Query', 'Query', 'Chart', 'Text'],
     );
     assert.deepEqual(page.problems, []);
@@ -87,21 +87,21 @@ describe('a notebook edited in the browser', () => {
   test('retains its results, and its cells move by mouse and keyboard', async () => {
     const page = await open(`/n/${slug}`, { theme: 'dark' });
     await cell(page, 'query').getByRole('cell', { name: '3,000,000' }).waitFor();
-    const [first, second, chart, words] = await names(page);
+    const [first, second, chart, labels] = await names(page);
     await cell(page, second).focus();
     await page.keyboard.press('Alt+ArrowUp');
     await page.waitForFunction((id) => document.querySelector('article').id === id, second);
     // The drag starts with the first move, before the page scrolls to the drop target.
-    const grip = page.locator(`#${words} .grip`);
+    const grip = page.locator(`#${labels} .grip`);
     await grip.hover();
     await page.mouse.down();
     await grip.hover({ position: { x: 4, y: 4 } });
     await page.locator(`#${second}`).hover({ position: { x: 240, y: 8 } });
     await page.locator(`#${second}`).hover({ position: { x: 240, y: 4 } });
     await page.mouse.up();
-    await page.waitForFunction((id) => document.querySelector('article').id === id, words);
-    assert.deepEqual(await names(page), [words, second, first, chart]);
-    await picture(page, 'notebook-edit-dark');
+    await page.waitForFunction((id) => document.querySelector('article').id === id, labels);
+    assert.deepEqual(await names(page), [labels, second, first, chart]);
+    await screenshot(page, 'notebook-edit-dark');
 
     // Removing a query also removes its chart, and undo restores both.
     await cell(page, first).focus();
@@ -111,8 +111,8 @@ describe('a notebook edited in the browser', () => {
     await page.getByText(/Removed by-airport and 1/).waitFor();
     await button(page.locator('.toast'), 'Undo').click();
     await cell(page, 'Flights by airport').waitFor();
-    assert.deepEqual(await names(page), [words, second, first, chart]);
-    await saved((now) => now.cells.length === 4 && now.cells[0].name === words);
+    assert.deepEqual(await names(page), [labels, second, first, chart]);
+    await saved((now) => now.cells.length === 4 && now.cells[0].name === labels);
   });
 
   test('is found by a fuzzy search of its content', async () => {
@@ -124,7 +124,7 @@ describe('a notebook edited in the browser', () => {
       .getByRole('option', { name: new RegExp(`^where they start|in ${title}`, 'i') })
       .first();
     await found.waitFor();
-    await picture(page, 'search-light');
+    await screenshot(page, 'search-light');
     await found.click();
     await page.waitForURL(new RegExp(`/n/${slug}#`));
     await page.locator('article:focus').getByRole('heading', { name: 'Where they start' }).waitFor();
@@ -134,14 +134,14 @@ describe('a notebook edited in the browser', () => {
   test('merges concurrent edits of two users', async () => {
     const page = await open(`/n/${slug}`);
     await write(page, 'query', 'SELECT 1 AS mine');
-    const theirs = await saved((now) => now.cells.some((one) => one.sql === 'SELECT 1 AS mine'));
-    theirs.spec.cells.find((one) => one.name === 'query').sql = 'SELECT 1 AS mine, 2 AS theirs';
+    const theirs = await saved((now) => now.cells.some((item) => item.sql === 'SELECT 1 AS mine'));
+    theirs.spec.cells.find((item) => item.name === 'query').sql = 'SELECT 1 AS mine, 2 AS theirs';
     theirs.spec.cells.push({ name: 'new', type: 'Text', text: 'By somebody else' });
     assert.equal((await api(slug, { method: 'PUT', body: JSON.stringify(theirs) })).status, 200);
     await page.keyboard.press('Home');
     await page.keyboard.type('-- me ');
     await page.getByText('By somebody else').waitFor();
-    await saved((now) => now.cells.some((one) => one.sql === '-- me SELECT 1 AS mine, 2 AS theirs'));
+    await saved((now) => now.cells.some((item) => item.sql === '-- me SELECT 1 AS mine, 2 AS theirs'));
     await page.getByRole('textbox', { name: /^SQL of query/ }).fill('x'.repeat(200_000));
     const refusal = page.getByText(/Not taken: a cell holds 100,000/);
     await refusal.waitFor();
@@ -156,18 +156,18 @@ describe('a notebook edited in the browser', () => {
       await cell(page, 'query').locator('.writable').click();
       await cell(page, 'query').locator('.cm-content').waitFor();
     }
-    const [one, other] = pages;
-    await one.keyboard.press('Control+End');
-    await one.keyboard.type(' -- by one');
+    const [item, other] = pages;
+    await item.keyboard.press('Control+End');
+    await item.keyboard.type(' -- by one');
     await cell(other, 'query').getByText('-- by one').waitFor();
     await other.keyboard.press('Control+Home');
     await other.keyboard.type('-- by the other\n');
-    await cell(one, 'query').getByText('-- by the other').waitFor();
-    await one.getByRole('img', { name: /^Also here/ }).waitFor();
-    await picture(one, 'notebook-together-light');
-    await picture(other, 'notebook-together-dark');
+    await cell(item, 'query').getByText('-- by the other').waitFor();
+    await item.getByRole('img', { name: /^Also here/ }).waitFor();
+    await screenshot(item, 'notebook-together-light');
+    await screenshot(other, 'notebook-together-dark');
     // Undo reverts only this page's edits.
-    await one.keyboard.press('Control+z');
+    await item.keyboard.press('Control+z');
     await cell(other, 'query').getByText('-- by one').waitFor({ state: 'detached' });
     await cell(other, 'query').getByText('-- by the other').waitFor();
     for (const page of pages) assert.deepEqual(page.problems, []);
@@ -182,13 +182,13 @@ describe('a notebook edited in the browser', () => {
     await page.keyboard.type('?');
     await button(page, 'Comment').click();
     await page.getByText('Is that all, @admin ?').waitFor();
-    await picture(page, 'notebook-comments-light');
+    await screenshot(page, 'notebook-comments-light');
     await button(page, 'Resolve').click();
     await button(page, 'Show 1 resolved').waitFor();
     await button(page, 'Menu of this notebook').click();
     await page.getByRole('menuitem', { name: 'Versions' }).click();
     await page.getByRole('dialog', { name: 'Versions' }).getByText(/now/).first().waitFor();
-    await picture(page, 'notebook-versions-light');
+    await screenshot(page, 'notebook-versions-light');
     assert.deepEqual(page.problems, []);
   });
 

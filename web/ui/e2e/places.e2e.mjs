@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { browserForTests, picture, url } from './browser.mjs';
+import { browserForTests, screenshot, url } from './browser.mjs';
 
 describe('catalog', () => {
   const open = browserForTests();
@@ -15,16 +15,16 @@ describe('catalog', () => {
       .getByRole('region', { name: 'Used by' })
       .getByRole('link', { name: 'On-time performance' })
       .waitFor();
-    await picture(page, 'catalog-light');
+    await screenshot(page, 'catalog-light');
     await page.getByRole('tab', { name: /Snapshots/ }).click();
     await page.getByText('current').waitFor();
-    await picture(page, 'catalog-snapshots-light');
+    await screenshot(page, 'catalog-snapshots-light');
     await page.getByRole('tab', { name: /Files/ }).click();
     await page
       .getByRole('cell', { name: /\.parquet/ })
       .first()
       .waitFor();
-    await picture(page, 'catalog-files-light');
+    await screenshot(page, 'catalog-files-light');
     await page.getByRole('tab', { name: 'Sample' }).click();
     await page.getByRole('row').nth(100).waitFor();
     assert.equal(await page.getByRole('row').count(), 101);
@@ -47,22 +47,22 @@ describe('catalog', () => {
   test('edits a description in place', async () => {
     const page = await open('/catalog/default/flights', { theme: 'dark' });
     const edit = page.getByRole('button', { name: 'Edit flights' });
-    const say = async (owner, tags) => {
+    const saveMetadata = async (owner, tags) => {
       await edit.press('Enter');
       await page.getByLabel('Owner').fill(owner);
       await page.getByLabel('Tags').fill(tags);
-      await picture(page, `catalog-describing-${owner ? 'dark' : 'said'}`);
+      await screenshot(page, `catalog-describing-${owner ? 'dark' : 'light'}`);
       await page.getByLabel('Tags').press('Enter');
     };
-    await say('ops', 'core, sky high');
+    await saveMetadata('ops', 'core, sky high');
     await page.getByText('Owner: ops').waitFor();
     await page.getByText('sky high', { exact: true }).waitFor();
-    await picture(page, 'catalog-described-dark');
+    await screenshot(page, 'catalog-described-dark');
     await page.getByRole('button', { name: 'Edit delay' }).press('Enter');
     await page.getByText('comes from a Table resource').waitFor();
-    await picture(page, 'catalog-describing-column-dark');
+    await screenshot(page, 'catalog-describing-column-dark');
     await page.keyboard.press('Escape');
-    await say('', '');
+    await saveMetadata('', '');
     await page.getByText('Owner: ops').waitFor({ state: 'detached' });
     assert.deepEqual(page.problems, []);
   });
@@ -84,7 +84,7 @@ describe('notebook', () => {
     await page.getByRole('button', { name: 'Run by-hour', exact: true }).click();
     await page.getByRole('cell', { name: '6', exact: true }).first().waitFor();
     await page.locator('.cell-chart .chart[data-drawn="true"]').first().waitFor();
-    await picture(page, 'notebook-light');
+    await screenshot(page, 'notebook-light');
     assert.deepEqual(page.problems, []);
   });
 });
@@ -102,7 +102,7 @@ describe('activity', () => {
       .waitFor();
     await page.keyboard.press('j');
     await page.getByRole('complementary', { name: 'Query profile' }).waitFor();
-    await picture(page, 'activity-light');
+    await screenshot(page, 'activity-light');
     await page.getByLabel('Find a query').fill('nothing matches this');
     await page.getByText('No query matches.').waitFor();
   });
@@ -118,6 +118,6 @@ describe('home', () => {
       .getByRole('link', { name: /On-time performance/ })
       .first()
       .waitFor();
-    await picture(page, 'home-light');
+    await screenshot(page, 'home-light');
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { browserForTests, picture, token, url } from './browser.mjs';
+import { browserForTests, screenshot, token, url } from './browser.mjs';
 
 describe('session', () => {
   const open = browserForTests();
@@ -19,7 +19,7 @@ describe('session', () => {
   test('without a session every page redirects to the sign-in form, and back afterwards', async () => {
     const page = await open('/d?x=1', { signedIn: false });
     await page.waitForURL(/\/login\?next=/);
-    await picture(page, 'login-light');
+    await screenshot(page, 'login-light');
     await page.getByLabel(/Token or sign-in link/).fill('wrong');
     await page.getByRole('button', { name: 'Sign in' }).click();
     await page.getByRole('alert').waitFor();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { browserForTests, picture, token, url } from './browser.mjs';
+import { browserForTests, screenshot, token, url } from './browser.mjs';
 
 const name = `people_${Date.now()}`;
 const csv = (text) => ({ name: `${name}.csv`, mimeType: 'text/csv', buffer: Buffer.from(text) });
@@ -95,7 +95,7 @@ describe('loading a file into a table', () => {
       .setInputFiles(csv('id;Full name;born\n1;Ada;10/12/1815\n2;Grace;09/12/1906\n'));
     // Both dates are ambiguous: the day could also be the month.
     await page.getByRole('alert').getByText('dateFormat=dmy').waitFor();
-    await picture(page, 'upload-light');
+    await screenshot(page, 'upload-light');
     await page.getByRole('combobox', { name: 'Dates' }).selectOption('dmy');
     await page.getByRole('cell', { name: '1815-12-10' }).waitFor();
     await page.getByRole('textbox', { name: 'Name of Full name' }).fill('name');
@@ -116,7 +116,7 @@ describe('loading a file into a table', () => {
       .getByLabel('File to load')
       .setInputFiles(csv('id,name,born\n3,Edsger,1930-05-11\n4,Alan,soon\n'));
     await page.getByRole('alert').getByText("'soon' is no DATE").waitFor();
-    await picture(page, 'upload-narrow-dark');
+    await screenshot(page, 'upload-narrow-dark');
     await page.getByRole('combobox', { name: 'A row that cannot be read' }).selectOption('report');
     await page.getByRole('button', { name: 'Load', exact: true }).click();
     await page.getByText('1 row was left out').waitFor();

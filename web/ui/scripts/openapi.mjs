@@ -55,19 +55,19 @@ const BASE = '/api/v1';
 
 function operation(path, method, item, shared) {
   const parameters = [...(shared ?? []), ...(item.parameters ?? [])];
-  const inPlace = (place) => {
-    const list = parameters.filter((p) => p.in === place);
+  const parametersIn = (location) => {
+    const list = parameters.filter((p) => p.in === location);
     if (list.length === 0) return 'undefined';
-    const optional = place === 'query' ? '?' : '';
+    const optional = location === 'query' ? '?' : '';
     return `{ ${list.map((p) => `${key(p.name)}${optional}: ${typeOf(p.schema)}`).join('; ')} }`;
   };
-  const good = Object.entries(item.responses ?? {}).find(([status]) => /^2/.test(status))?.[1];
-  const response = json(good?.content);
+  const success = Object.entries(item.responses ?? {}).find(([status]) => /^2/.test(status))?.[1];
+  const response = json(success?.content);
   const body = json(item.requestBody?.content);
   return [
     `  '${method.toUpperCase()} ${path.slice(BASE.length)}': {`,
-    `    path: ${inPlace('path')};`,
-    `    query: ${inPlace('query')};`,
+    `    path: ${parametersIn('path')};`,
+    `    query: ${parametersIn('query')};`,
     `    body: ${body ? typeOf(body) : 'undefined'};`,
     `    response: ${response ? typeOf(response) : 'undefined'};`,
     '  };',

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
-import { browserForTests, picture, token, url } from '../browser.mjs';
+import { browserForTests, screenshot, token, url } from '../browser.mjs';
 
 const host = new URL(url).hostname;
 const flags = [`--host-resolver-rules=MAP ${host}:443 127.0.0.1:${process.env.WEIR_HTTPS_PORT}`];
@@ -39,7 +39,7 @@ describe('the app behind an ingress', () => {
   test('signs in with a secure, host-only cookie', async () => {
     const page = await signedIn('/catalog');
     await page.getByRole('link', { name: /harbours/ }).waitFor();
-    await picture(page, 'ingress-catalog-light');
+    await screenshot(page, 'ingress-catalog-light');
     const cookies = await page.context().cookies();
     assert.equal(cookies.length, 1);
     const [{ domain, secure, httpOnly, sameSite }] = cookies;
@@ -47,8 +47,8 @@ describe('the app behind an ingress', () => {
       { domain, secure, httpOnly, sameSite },
       { domain: host, secure: true, httpOnly: true, sameSite: 'Strict' },
     );
-    const answer = await page.reload();
-    assert.equal((await answer.securityDetails()).subjectName, host);
+    const response = await page.reload();
+    assert.equal((await response.securityDetails()).subjectName, host);
     await page.getByRole('link', { name: /harbours/ }).waitFor();
   });
 
@@ -63,7 +63,7 @@ describe('the app behind an ingress', () => {
     await page.locator('.cm-content').click();
     await page.keyboard.press('Control+Enter');
     await page.locator('.ag-cell', { hasText: 'Rotterdam' }).first().waitFor();
-    await picture(page, 'ingress-console-light');
+    await screenshot(page, 'ingress-console-light');
     // Requests before sign-in are expected to return 401.
     assert.deepEqual(
       page.problems.filter((problem) => !problem.includes('401')),
@@ -73,7 +73,7 @@ describe('the app behind an ingress', () => {
 
   test('opens a WebSocket that stays connected', async () => {
     const page = await signedIn('/catalog');
-    const heard = await page.evaluate(
+    const received = await page.evaluate(
       (address) =>
         new Promise((resolve, reject) => {
           const messages = [];
@@ -88,7 +88,7 @@ describe('the app behind an ingress', () => {
         }),
       `wss://${host}/api/v1/live`,
     );
-    const [hello, ...pongs] = heard;
+    const [hello, ...pongs] = received;
     assert.equal(hello.type, 'hello');
     assert.deepEqual(
       pongs,

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
-import { browserForTests, eventually, picture, token, url } from '../browser.mjs';
+import { browserForTests, eventually, screenshot, token, url } from '../browser.mjs';
 
 const slug = 'together';
 const other = process.env.WEIR_OTHER_URL;
@@ -14,12 +14,12 @@ const STATEMENT =
   'SELECT a.number AS n, sum((a.number * b.number) % 7) AS k FROM numbers(25000) a, numbers(10000) b GROUP BY 1 ORDER BY 1';
 
 async function call(base, path, { as = token, ...init } = {}) {
-  const answer = await fetch(`${base}/api/v1/${path}`, {
+  const response = await fetch(`${base}/api/v1/${path}`, {
     ...init,
     headers: { Authorization: `Bearer ${as}`, 'Content-Type': 'application/json' },
   });
-  assert.equal(answer.ok, true, `${path}: ${answer.status}`);
-  return answer.json();
+  assert.equal(response.ok, true, `${path}: ${response.status}`);
+  return response.json();
 }
 
 /** A load balancer that forwards to the second server and fails over to the first. */
@@ -105,13 +105,13 @@ describe('three users on two web servers', () => {
     await ada.getByRole('img', { name: /Also here/ }).waitFor();
 
     // Each user types at the end of a different line, concurrently.
-    const write = async (page, line, words) => {
+    const write = async (page, line, labels) => {
       await page
         .locator('#notes .cm-line')
         .nth(2 * line)
         .click();
       await page.keyboard.press('End');
-      await page.keyboard.type(words, { delay: 20 });
+      await page.keyboard.type(labels, { delay: 20 });
     };
     await Promise.all(pages.map((page, i) => write(page, i, ` zeppelin${i} 😀 ภาษาไทย`)));
 
@@ -135,8 +135,8 @@ describe('three users on two web servers', () => {
     }
     const largest = Math.max(...pages.flatMap(({ edits }) => edits));
     assert.ok(largest < 1000, `an edit has ${largest} bytes`);
-    await picture(ada, 'together-light');
-    await picture(cleo, 'together-dark');
+    await screenshot(ada, 'together-light');
+    await screenshot(cleo, 'together-dark');
 
     // One user runs a cell in the background while no worker is running yet.
     await ada.locator('#query .writable').click();
@@ -151,7 +151,7 @@ describe('three users on two web servers', () => {
 
     // All users see the run, and then its result.
     await ben.locator('#query').getByText('admin runs it').waitFor();
-    await picture(ben, 'notebook-background-light');
+    await screenshot(ben, 'notebook-background-light');
     for (const page of pages) await page.locator('#query').getByRole('columnheader', { name: 'k' }).waitFor();
     await ada.getByRole('button', { name: 'All 25,000' }).waitFor();
     const states = ben.runs.map((run) => run.state);

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { address, call, onSignedOut, parse, WeirError } from './client.ts';
+import { apiUrl, call, onSignedOut, parse, WeirError } from './client.ts';
 
-const answer = (status: number, body: string) =>
+const response = (status: number, body: string) =>
   vi.stubGlobal('fetch', async () => new Response(body, { status }));
 
 afterEach(() => vi.unstubAllGlobals());
@@ -9,7 +9,7 @@ afterEach(() => vi.unstubAllGlobals());
 describe('address', () => {
   it('should encode path parameters and omit undefined query parameters', () => {
     expect(
-      address(
+      apiUrl(
         '/catalog/{namespace}/{table}',
         { namespace: 'a/b', table: 'ü' },
         { limit: 5, snapshot: undefined },
@@ -20,7 +20,7 @@ describe('address', () => {
 
 describe('call', () => {
   it('should expose the details of an error response', async () => {
-    answer(
+    response(
       404,
       '{"error":{"code":"TABLE_NOT_FOUND","message":"No table x.","hint":"Did you mean y?","line":2,"column":6,"length":1}}',
     );
@@ -46,7 +46,7 @@ describe('call', () => {
   });
 
   it('should report a response that is not a Weir error', async () => {
-    answer(502, '<html>Bad gateway</html>');
+    response(502, '<html>Bad gateway</html>');
     await expect(call('GET /home', {})).rejects.toMatchObject({
       status: 502,
       message: 'The server answered 502.',
@@ -54,12 +54,12 @@ describe('call', () => {
   });
 
   it('should notify listeners of a 401', async () => {
-    const told = vi.fn();
-    const stop = onSignedOut(told);
-    answer(401, '{"error":{"code":"UNAUTHENTICATED","message":"No token."}}');
+    const reported = vi.fn();
+    const stop = onSignedOut(reported);
+    response(401, '{"error":{"code":"UNAUTHENTICATED","message":"No token."}}');
     await call('GET /home', {}).catch(() => {});
     stop();
-    expect(told).toHaveBeenCalledOnce();
+    expect(reported).toHaveBeenCalledOnce();
   });
 });
 

@@ -24,23 +24,23 @@ export class WeirError extends Error {
 }
 
 const BASE = '/api/v1';
-const signedOut = new Set<() => void>();
+const signOutListeners = new Set<() => void>();
 let guestToken: string | null = null;
 
 /** Authenticates all later requests with this guest token, even if the browser has a session. */
-export const askAsGuest = (token: string) => {
+export const setGuestToken = (token: string) => {
   guestToken = token;
 };
 
 /** Calls `listener` on every 401 response. Returns a function that unsubscribes. */
 export function onSignedOut(listener: () => void): () => void {
-  signedOut.add(listener);
+  signOutListeners.add(listener);
   return () => {
-    signedOut.delete(listener);
+    signOutListeners.delete(listener);
   };
 }
 
-async function failure(response: Response): Promise<WeirError> {
+async function toError(response: Response): Promise<WeirError> {
   const text = await response.text();
   try {
     const detail = (JSON.parse(text) as { error?: Detail }).error;
@@ -63,15 +63,15 @@ const unreachable = () =>
 /** Returns the JSON body of a response, or throws a `WeirError`. */
 async function read(response: Response): Promise<unknown> {
   if (response.ok) return parse(await response.text());
-  const error = await failure(response);
-  if (response.status === 401) for (const listener of signedOut) listener();
+  const error = await toError(response);
+  if (response.status === 401) for (const listener of signOutListeners) listener();
   throw error;
 }
 
 type Values = Record<string, string | number | undefined>;
 
 /** Builds a request URL from a path template and query parameters. Omits undefined query values. */
-export function address(template: string, path: Values = {}, query: Values = {}): string {
+export function apiUrl(template: string, path: Values = {}, query: Values = {}): string {
   const filled = template.replace(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(String(path[name])));
   const pairs = Object.entries(query).filter(([, value]) => value !== undefined);
   const search = new URLSearchParams(pairs.map(([key, value]) => [key, String(value)])).toString();
@@ -79,8 +79,8 @@ export function address(template: string, path: Values = {}, query: Values = {})
 }
 
 /** `T` without its properties of type `undefined`. */
-type Given<T> = { [K in keyof T as T[K] extends undefined ? never : K]: T[K] };
-type Arguments<K extends keyof Operations> = Given<Pick<Operations[K], 'path' | 'body'>> & {
+type Defined<T> = { [K in keyof T as T[K] extends undefined ? never : K]: T[K] };
+type Arguments<K extends keyof Operations> = Defined<Pick<Operations[K], 'path' | 'body'>> & {
   query?: Operations[K]['query'];
   signal?: AbortSignal | undefined;
   /**
@@ -100,24 +100,24 @@ interface AnyArguments {
 /** Calls a REST operation and returns the JSON response, or throws a `WeirError`. */
 export async function call<K extends keyof Operations>(
   operation: K,
-  given: Arguments<K>,
+  args: Arguments<K>,
 ): Promise<Operations[K]['response']> {
   // The Accept header is explicit because query rows are also available as Arrow.
-  return (await read(await send(operation, given, 'application/json'))) as Operations[K]['response'];
+  return (await read(await send(operation, args, 'application/json'))) as Operations[K]['response'];
 }
 
 /** Like `call`, for an operation that returns a file. */
 export async function callForFile<K extends keyof Operations>(
   operation: K,
-  given: Arguments<K>,
+  args: Arguments<K>,
 ): Promise<Blob> {
-  const response = await send(operation, given, '*/*');
+  const response = await send(operation, args, '*/*');
   if (!response.ok) await read(response);
   return response.blob();
 }
 
-async function send(operation: string, given: object, accept: string): Promise<Response> {
-  const { path, query, body, signal, version } = given as AnyArguments;
+async function send(operation: string, args: object, accept: string): Promise<Response> {
+  const { path, query, body, signal, version } = args as AnyArguments;
   const [method = 'GET', template = ''] = operation.split(' ');
   const init: RequestInit = { method, headers: { Accept: accept } };
   if (guestToken) init.headers = { ...init.headers, Authorization: `Bearer ${guestToken}` };
@@ -128,7 +128,7 @@ async function send(operation: string, given: object, accept: string): Promise<R
     init.headers = { ...init.headers, 'Content-Type': 'application/json' };
   }
   try {
-    return await fetch(address(template, path, query), init);
+    return await fetch(apiUrl(template, path, query), init);
   } catch (cause) {
     if (signal?.aborted) throw cause;
     throw unreachable();
@@ -148,14 +148,14 @@ export async function firstBytes(file: Blob, count: number): Promise<Uint8Array>
   }
 }
 
-interface Sending {
+interface UploadOptions {
   signal?: AbortSignal | undefined;
   /** Receives the number of bytes uploaded so far. */
   onSent?: ((bytes: number) => void) | undefined;
 }
 
 /** Uploads a file as the request body. Uses XMLHttpRequest because `fetch` reports no upload progress. */
-export function sendFile(url: string, file: Blob, { signal, onSent }: Sending = {}): Promise<unknown> {
+export function sendFile(url: string, file: Blob, { signal, onSent }: UploadOptions = {}): Promise<unknown> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const request = new XMLHttpRequest();

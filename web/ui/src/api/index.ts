@@ -1,4 +1,4 @@
-import { address, call, callForFile, parse, WeirError } from './client.ts';
+import { apiUrl, call, callForFile, parse, WeirError } from './client.ts';
 import type {
   CommentRequest,
   ConsoleTabRequest,
@@ -106,7 +106,7 @@ export const resolveNotebookComment = (slug: string, id: string, resolved: boole
 export const deleteNotebookComment = (slug: string, id: string) =>
   call('DELETE /notebooks/{slug}/comments/{id}', { path: { slug, id } });
 /** Searches by name among the users who can view a notebook. */
-export const findNotebookPeople = (slug: string, q: string) =>
+export const findNotebookUsers = (slug: string, q: string) =>
   call('GET /notebooks/{slug}/people', { path: { slug }, query: { q } });
 
 export const listReports = () => call('GET /reports', {});
@@ -121,7 +121,12 @@ export const loadTable = (namespace: string, table: string) =>
 export const describeTable = (namespace: string, table: string, body: TableDescription) =>
   call('PATCH /catalog/{namespace}/{table}', { path: { namespace, table }, body });
 /** Drops a table or one of its columns. Fails with IN_USE if it has dependents, unless forced. */
-export const drop = (namespace: string, table: string, column: string | undefined, force: boolean) =>
+export const dropTableOrColumn = (
+  namespace: string,
+  table: string,
+  column: string | undefined,
+  force: boolean,
+) =>
   column === undefined
     ? call('DELETE /catalog/{namespace}/{table}', { path: { namespace, table }, query: { force } })
     : call('DELETE /catalog/{namespace}/{table}/columns/{column}', {
@@ -182,7 +187,7 @@ export const failureOf = ({ error, id, state }: QueryStatus) =>
 const POLL_MILLIS = 500;
 
 /** Returns the download URL of an export. */
-export const exportedFile = (id: string) => address('/exports/{id}/file', { id });
+export const exportFileUrl = (id: string) => apiUrl('/exports/{id}/file', { id });
 
 /** Exports the full result of a query to a file on a worker. Resolves with the job once it succeeds. */
 export async function exportQuery(body: ExportRequest): Promise<Job> {
@@ -204,7 +209,7 @@ export function followQuery(
   listener: (status: QueryStatus) => void,
   onError: (error: unknown) => void,
 ) {
-  const source = new EventSource(address('/queries/{id}/events', { id }));
+  const source = new EventSource(apiUrl('/queries/{id}/events', { id }));
   let timer: ReturnType<typeof setTimeout> | undefined;
   let ended = false;
   const end = () => {
@@ -212,14 +217,14 @@ export function followQuery(
     source.close();
     clearTimeout(timer);
   };
-  const take = (status: QueryStatus) => {
+  const handleStatus = (status: QueryStatus) => {
     if (ended) return;
     if (isFinal(status.state)) end();
     listener(status);
   };
   const poll = async () => {
     try {
-      take(await loadQuery(id));
+      handleStatus(await loadQuery(id));
       if (!ended) timer = setTimeout(poll, POLL_MILLIS);
     } catch (error) {
       if (!ended) onError(error);
@@ -227,7 +232,7 @@ export function followQuery(
     }
   };
   source.addEventListener('status', (event) =>
-    take(parse((event as MessageEvent<string>).data) as QueryStatus),
+    handleStatus(parse((event as MessageEvent<string>).data) as QueryStatus),
   );
   source.onerror = () => {
     source.close();

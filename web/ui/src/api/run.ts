@@ -2,7 +2,7 @@ import { call } from './client.ts';
 import { cancelQuery, failureOf, isFinal, loadRows, submitQuery } from './index.ts';
 import type { QueryStatus, ResultColumn, SubmitRequest } from './types.ts';
 
-export interface Answer {
+export interface StatementResult {
   status: QueryStatus;
   columns: ResultColumn[];
   rows: unknown[][];
@@ -12,7 +12,7 @@ export interface Answer {
 const WAIT_SECONDS = 20;
 
 /** Runs one statement and returns its first rows. Aborting `signal` cancels the query. */
-export async function runStatement(request: SubmitRequest, signal?: AbortSignal): Promise<Answer> {
+export async function runStatement(request: SubmitRequest, signal?: AbortSignal): Promise<StatementResult> {
   let status = await submitQuery(request);
   const cancel = () => void cancelQuery(status.id).catch(() => {});
   if (signal?.aborted) cancel();

@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { lazy, Suspense } from 'react';
 import { Redirect, Route, Switch } from 'wouter';
 import { WeirError } from '../api/client.ts';
-import { askAhead } from '../features/dashboards/ahead.ts';
+import { prefetchDashboard } from '../features/dashboards/ahead.ts';
 import { LoginPage } from '../features/session/LoginPage.tsx';
 import { SessionGate } from '../features/session/SessionGate.tsx';
 import { Shell } from '../features/shell/Shell.tsx';
@@ -22,8 +22,13 @@ const client = new QueryClient({
   },
 });
 
-const opened = /^\/d\/([^/]+)$/.exec(window.location.pathname)?.[1];
-if (opened) void askAhead(client, decodeURIComponent(opened), new URLSearchParams(window.location.search));
+const initialSlug = /^\/d\/([^/]+)$/.exec(window.location.pathname)?.[1];
+if (initialSlug)
+  void prefetchDashboard(
+    client,
+    decodeURIComponent(initialSlug),
+    new URLSearchParams(window.location.search),
+  );
 
 const HomePage = lazy(() => import('../features/home/HomePage.tsx').then((m) => ({ default: m.HomePage })));
 const DashboardsPage = lazy(() =>
@@ -95,7 +100,7 @@ function Pages() {
           <Route path="/reports/:slug">{({ slug }) => <ReportPage key={slug} slug={slug} />}</Route>
           <Route path="/sql/saved/:id">{({ id }) => <ConsolePage saved={id} />}</Route>
           <Route path="/sql/:tab?">{({ tab }) => <ConsolePage tab={tab} />}</Route>
-          <Route path="/catalog/:namespace?/:table?/:tab?">{(place) => <CatalogPage {...place} />}</Route>
+          <Route path="/catalog/:namespace?/:table?/:tab?">{(params) => <CatalogPage {...params} />}</Route>
           <Route path="/connections" component={ConnectionsPage} />
           <Route path="/activity">
             <Redirect to="/activity/queries" replace />

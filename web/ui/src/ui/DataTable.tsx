@@ -20,7 +20,7 @@ interface DataTableProps {
   rows: unknown[][];
   /** Called with the index of a row in `rows`. */
   onRow?: (index: number) => void;
-  isOn?: (row: unknown[]) => boolean;
+  isSelected?: (row: unknown[]) => boolean;
 }
 
 const BAR_PX = 56;
@@ -48,13 +48,13 @@ function compare(a: unknown, b: unknown, numeric: boolean): number {
   return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0;
 }
 
-const side = ({ type, format }: TableColumn) => (isAmount(type, format) ? 'r' : undefined);
+const alignment = ({ type, format }: TableColumn) => (isAmount(type, format) ? 'r' : undefined);
 
 /** A sortable table. It is not virtualized, so it suits up to a few thousand rows. */
-export function DataTable({ label, columns: given, rows, onRow, isOn }: DataTableProps) {
+export function DataTable({ label, columns: inputColumns, rows, onRow, isSelected }: DataTableProps) {
   const columns = useMemo(
     () =>
-      given.map((c) => ({
+      inputColumns.map((c) => ({
         ...c,
         format: columnFormat(
           c.format,
@@ -63,7 +63,7 @@ export function DataTable({ label, columns: given, rows, onRow, isOn }: DataTabl
           rows.map((row) => row[c.at]),
         ),
       })),
-    [given, rows],
+    [inputColumns, rows],
   );
   const [sort, setSort] = useState<{ at: number; down: boolean } | null>(null);
   const sortType = columns.find((c) => c.at === sort?.at)?.type ?? '';
@@ -88,7 +88,7 @@ export function DataTable({ label, columns: given, rows, onRow, isOn }: DataTabl
               return (
                 <th
                   key={column.at}
-                  className={side(column)}
+                  className={alignment(column)}
                   aria-sort={on ? (sort.down ? 'descending' : 'ascending') : undefined}
                 >
                   <button type="button" onClick={() => setSort({ at: column.at, down: !on || !sort.down })}>
@@ -111,14 +111,14 @@ export function DataTable({ label, columns: given, rows, onRow, isOn }: DataTabl
             return (
               <tr
                 key={index}
-                className={isOn?.(row) ? 'on' : undefined}
+                className={isSelected?.(row) ? 'on' : undefined}
                 tabIndex={onRow ? 0 : undefined}
                 style={onRow ? { cursor: 'pointer' } : undefined}
                 onClick={onRow && (() => onRow(index))}
                 onKeyDown={onRow && ((event) => event.key === 'Enter' && onRow(index))}
               >
                 {columns.map((column) => (
-                  <td key={column.at} className={side(column)}>
+                  <td key={column.at} className={alignment(column)}>
                     {column.bar ? (
                       <BarCell column={column} cell={row[column.at]} largest={largest.get(column.at) ?? 1} />
                     ) : (

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 
 /** The delay before a loading indicator appears. */
-export const QUIET_MILLIS = 150;
+export const LOADING_DELAY_MILLIS = 150;
 /** The delay before a skeleton is supplemented with progress details. */
-export const PROGRESS_MILLIS = 1000;
+export const PROGRESS_DELAY_MILLIS = 1000;
 
 /** Whether `millis` have passed since `running` became true. */
 export function useAfter(running: boolean, millis: number): boolean {
@@ -19,5 +19,5 @@ export function useAfter(running: boolean, millis: number): boolean {
 
 /** Renders its children after a short delay, so that fast loads do not flicker. */
 export function Delayed({ children }: { children: ReactNode }) {
-  return useAfter(true, QUIET_MILLIS) ? children : null;
+  return useAfter(true, LOADING_DELAY_MILLIS) ? children : null;
 }

@@ -4,27 +4,27 @@ import { ErrorNote } from './ErrorNote.tsx';
 
 interface DeleteDialogProps {
   /** The kind of object, such as `dashboard` or `notebook`. */
-  what: string;
+  kind: string;
   title: string;
   /** Explains the consequences or how to recover. */
   hint?: string;
   remove: () => Promise<unknown>;
-  onGone: () => unknown;
+  onDeleted: () => unknown;
   onClose: () => void;
 }
 
 /** Asks for confirmation before an object is deleted. */
 export function DeleteDialog({
-  what,
+  kind,
   title,
   hint = 'To be able to restore it, download its YAML first.',
   remove,
-  onGone,
+  onDeleted,
   onClose,
 }: DeleteDialogProps) {
-  const removal = useMutation({ mutationFn: remove, onSuccess: onGone });
+  const removal = useMutation({ mutationFn: remove, onSuccess: onDeleted });
   return (
-    <Dialog label={`Delete this ${what}`} onClose={onClose}>
+    <Dialog label={`Delete this ${kind}`} onClose={onClose}>
       <div className="confirm">
         <h2>Delete “{title}”?</h2>
         <p className="t2">It will be deleted for all users. {hint}</p>

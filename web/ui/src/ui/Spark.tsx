@@ -1,13 +1,13 @@
 import { polyline } from './polyline.ts';
 
-interface SparkProps {
+interface SparklineProps {
   values: number[];
   width?: number;
   height?: number;
 }
 
 /** A decorative sparkline next to a number. */
-export function Spark({ values, width = 72, height = 24 }: SparkProps) {
+export function Sparkline({ values, width = 72, height = 24 }: SparklineProps) {
   if (values.length < 2) return null;
   const points = polyline(values, width, height);
   return (

@@ -204,13 +204,13 @@ const unitMillis: Record<string, number> = { us: 0.001, ms: 1, s: 1000, min: 60_
 
 const IDENTIFIERS =
   /(^|[_\s])(id|ids|key|code|no|nr|num|number|year|yr|season|zip|postcode|sku|ean|isbn|phone|port)$/i;
-const WHOLE = /^(U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?\b|INT\d?\b|LONG|DECIMAL\(\d+, ?0\))/i;
+const INTEGER_TYPE = /^(U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?\b|INT\d?\b|LONG|DECIMAL\(\d+, ?0\))/i;
 const FIRST_YEAR = 1900;
 const LAST_YEAR = 2100;
 
 /** Whether an integer column holds identifiers, such as IDs or years, rather than quantities. */
 export function isIdentifier(name: string, type: string, cells: unknown[]): boolean {
-  if (!WHOLE.test(type)) return false;
+  if (!INTEGER_TYPE.test(type)) return false;
   // Match `orderId` as well as `order_id`.
   if (IDENTIFIERS.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))) return true;
   return areYears(cells);
@@ -224,14 +224,18 @@ export function areYears(cells: unknown[]): boolean {
 
 /** Returns the format of a column. If none is configured, identifier columns get the Identifier format. */
 export function columnFormat(
-  given: NumberFormat | null | undefined,
+  configured: NumberFormat | null | undefined,
   name: string,
   type: string,
   cells: unknown[],
 ): NumberFormat | null {
-  const open =
-    !given || ((given.kind ?? 'Number') === 'Number' && !given.unit && !given.compact && !given.decimals);
-  return open && isIdentifier(name, type, cells) ? { kind: 'Identifier' } : (given ?? null);
+  const unspecified =
+    !configured ||
+    ((configured.kind ?? 'Number') === 'Number' &&
+      !configured.unit &&
+      !configured.compact &&
+      !configured.decimals);
+  return unspecified && isIdentifier(name, type, cells) ? { kind: 'Identifier' } : (configured ?? null);
 }
 
 /** Formats a result cell. Returns null for null, so that the caller can style it. */

@@ -5,9 +5,9 @@ import { setSingleKeys, useHotkeys } from './hotkeys.ts';
 
 function Keys({ run }: { run: (name: string) => void }) {
   useHotkeys([
-    { keys: 'g d', does: 'Go', run: () => run('go') },
-    { keys: 'r', does: 'Refresh', run: () => run('refresh') },
-    { keys: 'ctrl+Enter', does: 'Run', run: () => run('run'), inInputs: true },
+    { keys: 'g d', description: 'Go', run: () => run('go') },
+    { keys: 'r', description: 'Refresh', run: () => run('refresh') },
+    { keys: 'ctrl+Enter', description: 'Run', run: () => run('run'), inInputs: true },
   ]);
   return <input aria-label="text" />;
 }

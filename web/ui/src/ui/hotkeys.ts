@@ -6,7 +6,7 @@ export interface Hotkey {
    * A `KeyboardEvent.key`, a two-key sequence (`g d`), or a combination (`mod+k`, `ctrl+.`, `ctrl+Enter`).
    */
   keys: string;
-  does: string;
+  description: string;
   run: () => void;
   /** Whether the shortcut also works in text fields. Only for keys with a modifier. */
   inInputs?: boolean;

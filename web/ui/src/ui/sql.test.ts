@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { sqlPieces, tableName } from './sql.ts';
+import { tableName, tokenizeSql } from './sql.ts';
 
-const kinds = (sql: string) => Object.fromEntries(sqlPieces(sql).map((p) => [p.text, p.kind]));
+const kinds = (sql: string) => Object.fromEntries(tokenizeSql(sql).map((p) => [p.text, p.kind]));
 
 describe('sqlPieces', () => {
   it('should be lossless', () => {
     const sql = "SELECT 'it''s', \"a b\", 1.5e3 -- note\nFROM t /* c */ WHERE x = $1";
     expect(
-      sqlPieces(sql)
+      tokenizeSql(sql)
         .map((p) => p.text)
         .join(''),
     ).toBe(sql);

@@ -1,5 +1,5 @@
 /** A SQL token and its CSS class for highlighting; the empty class is plain text. */
-export interface SqlPiece {
+export interface SqlToken {
   text: string;
   kind: '' | 'k' | 'f' | 's' | 'n' | 'co';
 }
@@ -18,7 +18,7 @@ const keywords = new Set(KEYWORDS);
 const LITERAL_WORDS = new Set(['DATE', 'TIMESTAMP', 'INTERVAL']);
 
 /** Follows the engine's SqlLexer. A string, name or comment that is not closed extends to the end. */
-const PIECES = new RegExp(
+const TOKEN = new RegExp(
   [
     String.raw`(--[^\n]*|/\*)`,
     String.raw`('[^']*(?:''[^']*)*'?|[eE]'[^'\\]*(?:(?:\\[^]|'')[^'\\]*)*'?|(?<tag>\$(?!\d)\p{IDC}*\$)[^]*?(?:\k<tag>|$))`,
@@ -56,26 +56,26 @@ export const FUNCTIONS =
   variance week year`.split(/\s+/);
 
 /** Splits SQL into tokens. Concatenating the tokens gives back the input. */
-export function sqlPieces(sql: string): SqlPiece[] {
-  const pieces: SqlPiece[] = [];
+export function tokenizeSql(sql: string): SqlToken[] {
+  const tokens: SqlToken[] = [];
   let at = 0;
-  PIECES.lastIndex = 0;
-  for (let match = PIECES.exec(sql); match; match = PIECES.exec(sql)) {
-    if (match.index > at) pieces.push({ text: sql.slice(at, match.index), kind: '' });
-    const end = match[0] === '/*' ? commentEnd(sql, match.index) : PIECES.lastIndex;
+  TOKEN.lastIndex = 0;
+  for (let match = TOKEN.exec(sql); match; match = TOKEN.exec(sql)) {
+    if (match.index > at) tokens.push({ text: sql.slice(at, match.index), kind: '' });
+    const end = match[0] === '/*' ? commentEnd(sql, match.index) : TOKEN.lastIndex;
     at = end < 0 ? sql.length : end;
-    PIECES.lastIndex = at;
+    TOKEN.lastIndex = at;
     const text = sql.slice(match.index, at);
     // An unclosed comment counts as a string, so that it is sent and refused rather than skipped.
-    if (match[1]) pieces.push({ text, kind: end < 0 ? 's' : 'co' });
-    else if (match[2]) pieces.push({ text, kind: 's' });
-    else if (match.groups?.number) pieces.push({ text, kind: 'n' });
-    else if (match.groups?.word && isKeyword(text, sql.slice(at, at + 3))) pieces.push({ text, kind: 'k' });
-    else if (match.groups?.word && sql[at] === '(') pieces.push({ text, kind: 'f' });
-    else pieces.push({ text, kind: '' });
+    if (match[1]) tokens.push({ text, kind: end < 0 ? 's' : 'co' });
+    else if (match[2]) tokens.push({ text, kind: 's' });
+    else if (match.groups?.number) tokens.push({ text, kind: 'n' });
+    else if (match.groups?.word && isKeyword(text, sql.slice(at, at + 3))) tokens.push({ text, kind: 'k' });
+    else if (match.groups?.word && sql[at] === '(') tokens.push({ text, kind: 'f' });
+    else tokens.push({ text, kind: '' });
   }
-  if (at < sql.length) pieces.push({ text: sql.slice(at), kind: '' });
-  return pieces;
+  if (at < sql.length) tokens.push({ text: sql.slice(at), kind: '' });
+  return tokens;
 }
 
 /** Keywords that are valid as unquoted column names. */
@@ -83,7 +83,7 @@ const COLUMN_WORDS = new Set(['DATE', 'TIMESTAMP', 'KEY', 'FIRST', 'LAST']);
 const needsQuotes = (upper: string) => keywords.has(upper) && !COLUMN_WORDS.has(upper);
 
 /** Quotes an identifier if it is a keyword or contains special characters. */
-export const quoted = (name: string) =>
+export const quoteIdentifier = (name: string) =>
   /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !needsQuotes(name.toUpperCase())
     ? name
     : `"${name.replaceAll('"', '""')}"`;
@@ -92,4 +92,6 @@ const DEFAULT_NAMESPACE = 'default';
 
 /** Returns the SQL name of a table, omitting the default namespace. */
 export const tableName = (namespace: string, table: string) =>
-  namespace === DEFAULT_NAMESPACE ? quoted(table) : `${quoted(namespace)}.${quoted(table)}`;
+  namespace === DEFAULT_NAMESPACE
+    ? quoteIdentifier(table)
+    : `${quoteIdentifier(namespace)}.${quoteIdentifier(table)}`;

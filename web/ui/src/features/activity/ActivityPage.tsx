@@ -48,14 +48,18 @@ export function ActivityPage({ id }: { id: string | undefined }) {
     choose(shown[Math.min(Math.max(shown.findIndex((q) => q.id === id) + by, 0), shown.length - 1)]);
 
   useHotkeys([
-    { keys: 'j', does: 'Next query', run: () => step(1) },
-    { keys: 'k', does: 'Previous query', run: () => step(-1) },
+    { keys: 'j', description: 'Next query', run: () => step(1) },
+    { keys: 'k', description: 'Previous query', run: () => step(-1) },
     {
       keys: 'x',
-      does: 'Cancel query',
+      description: 'Cancel query',
       run: () => chosen && !isFinal(chosen.state) && void cancelQuery(chosen.id),
     },
-    { keys: '/', does: 'Search', run: () => document.querySelector<HTMLElement>('.activity-find')?.focus() },
+    {
+      keys: '/',
+      description: 'Search',
+      run: () => document.querySelector<HTMLElement>('.activity-find')?.focus(),
+    },
   ]);
 
   return (

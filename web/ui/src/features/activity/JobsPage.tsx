@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { cancelJob, exportedFile, listJobs, retryJob } from '../../api/index.ts';
+import { cancelJob, exportFileUrl, listJobs, retryJob } from '../../api/index.ts';
 import type { Job } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime, duration, zone } from '../../ui/format.ts';
@@ -21,7 +21,7 @@ const TONES: Record<Job['state'], string> = {
   CANCELLED: '',
 };
 
-const isOver = (job: Job) => job.state !== 'QUEUED' && job.state !== 'RUNNING';
+const isFinished = (job: Job) => job.state !== 'QUEUED' && job.state !== 'RUNNING';
 
 /** Returns the status label of a job, such as `running 40 %` or `retrying`. */
 export function jobState(job: Job, now = Date.now()): string {
@@ -40,10 +40,10 @@ export function JobsPage() {
     queryKey: ['jobs'],
     queryFn: () => listJobs(JOBS_MAX),
     refetchInterval: ({ state }) =>
-      state.data?.every(isOver) ? IDLE_REFETCH_MILLIS : RUNNING_REFETCH_MILLIS,
+      state.data?.every(isFinished) ? IDLE_REFETCH_MILLIS : RUNNING_REFETCH_MILLIS,
   });
-  const steer = useMutation({
-    mutationFn: (job: Job) => (isOver(job) ? retryJob(job.id) : cancelJob(job.id)),
+  const retryOrCancel = useMutation({
+    mutationFn: (job: Job) => (isFinished(job) ? retryJob(job.id) : cancelJob(job.id)),
     onSettled: () => client.invalidateQueries({ queryKey: ['jobs'] }),
   });
   const open = useOpenJob();
@@ -61,7 +61,7 @@ export function JobsPage() {
       <div className="activity">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
         <section className="scroll" id={ACTIVITY_PANEL} aria-label="Jobs" tabIndex={0}>
-          {(jobs.error ?? steer.error) && <ErrorNote error={jobs.error ?? steer.error} />}
+          {(jobs.error ?? retryOrCancel.error) && <ErrorNote error={jobs.error ?? retryOrCancel.error} />}
           {jobs.isPending && <Loading />}
           {jobs.data?.length === 0 && (
             <p className="note mut">
@@ -69,7 +69,11 @@ export function JobsPage() {
             </p>
           )}
           {jobs.data && jobs.data.length > 0 && (
-            <JobTable jobs={jobs.data} onSteer={steer.mutate} onOpen={({ id }) => void open(id)} />
+            <JobTable
+              jobs={jobs.data}
+              onRetryOrCancel={retryOrCancel.mutate}
+              onOpen={({ id }) => void open(id)}
+            />
           )}
         </section>
       </div>
@@ -79,11 +83,11 @@ export function JobsPage() {
 
 interface JobTableProps {
   jobs: Job[];
-  onSteer: (job: Job) => void;
+  onRetryOrCancel: (job: Job) => void;
   onOpen: (job: Job) => void;
 }
 
-function JobTable({ jobs, onSteer, onOpen }: JobTableProps) {
+function JobTable({ jobs, onRetryOrCancel, onOpen }: JobTableProps) {
   return (
     <table className="t roomy">
       <thead>
@@ -123,7 +127,7 @@ function JobTable({ jobs, onSteer, onOpen }: JobTableProps) {
                 </button>
               )}
               {job.file && job.file.expiresEpochMillis > Date.now() && (
-                <a className="btn small" href={exportedFile(job.id)} download>
+                <a className="btn small" href={exportFileUrl(job.id)} download>
                   Download<span className="sr"> {job.file.name}</span>
                 </a>
               )}
@@ -132,9 +136,9 @@ function JobTable({ jobs, onSteer, onOpen }: JobTableProps) {
                   type="button"
                   className="btn small"
                   disabled={job.stopping}
-                  onClick={() => onSteer(job)}
+                  onClick={() => onRetryOrCancel(job)}
                 >
-                  {isOver(job) ? 'Retry' : 'Cancel'}
+                  {isFinished(job) ? 'Retry' : 'Cancel'}
                   <span className="sr"> {job.subject}</span>
                 </button>
               )}

@@ -6,23 +6,25 @@ import { ColumnsPanel } from './ColumnsPanel.tsx';
 import { KindPicker } from './KindPicker.tsx';
 import { OptionsPanel } from './OptionsPanel.tsx';
 import { Details, Preview } from './Preview.tsx';
-import { QuestionPanel } from './QuestionPanel.tsx';
-import { firstSql, type TableChoice } from './start.ts';
+import { QueryPanel } from './QuestionPanel.tsx';
+import { defaultSql, type TableChoice } from './start.ts';
 import type { Builder } from './useBuilder.ts';
 import '../dashboards/dashboards.css';
 import './builder.css';
 
 /** The chart builder: settings on the left, a live preview on the right. */
 export function ChartBuilder({ builder, filters }: { builder: Builder; filters: FilterSpec[] }) {
-  const { chart, question, rows } = builder;
+  const { chart, question: query, rows } = builder;
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
   return (
     <div className="builder">
       <div className="builder-side scroll">
         <TableSelect builder={builder} tables={builder.tables} />
         {builder.error && <ErrorNote error={builder.error} />}
-        {chart.sql && <KindPicker can={builder.can} kind={builder.kind} onChoose={builder.choose} />}
-        {question && <QuestionPanel question={question} fields={builder.fields} onAsk={builder.ask} />}
+        {chart.sql && (
+          <KindPicker isAvailable={builder.isAvailable} kind={builder.kind} onChoose={builder.choose} />
+        )}
+        {query && <QueryPanel query={query} fields={builder.fields} onChange={builder.ask} />}
         {builder.byHand && (
           <ColumnsPanel chart={chart} columns={rows.data?.columns ?? []} onChange={builder.change} />
         )}
@@ -43,10 +45,10 @@ export function ChartBuilder({ builder, filters }: { builder: Builder; filters: 
   );
 }
 
-const BY_HAND = ' ';
+const CUSTOM_SQL = ' ';
 
 function TableSelect({ builder, tables }: { builder: Builder; tables: TableChoice[] }) {
-  const { question, byHand } = builder;
+  const { question: query, byHand } = builder;
   const namespaces = [...new Set(tables.map((table) => table.namespace))];
   return (
     <fieldset>
@@ -54,10 +56,10 @@ function TableSelect({ builder, tables }: { builder: Builder; tables: TableChoic
       <select
         className="field"
         aria-label="Table"
-        value={byHand ? BY_HAND : (question?.table ?? '')}
+        value={byHand ? CUSTOM_SQL : (query?.table ?? '')}
         onChange={(event) => {
-          if (event.target.value === BY_HAND)
-            builder.writeSql(builder.chart.sql || firstSql(tables[0]?.table ?? ''));
+          if (event.target.value === CUSTOM_SQL)
+            builder.writeSql(builder.chart.sql || defaultSql(tables[0]?.table ?? ''));
           else void builder.chooseTable(event.target.value);
         }}
       >
@@ -75,7 +77,7 @@ function TableSelect({ builder, tables }: { builder: Builder; tables: TableChoic
               ))}
           </optgroup>
         ))}
-        <option value={BY_HAND}>Custom SQL</option>
+        <option value={CUSTOM_SQL}>Custom SQL</option>
       </select>
     </fieldset>
   );

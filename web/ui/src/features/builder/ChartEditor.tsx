@@ -15,7 +15,7 @@ interface ChartEditorProps {
 export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEditorProps) {
   const builder = useBuilder(chart, spec.namespace, isNew);
   const done = () => onDone(builder.chart);
-  useHotkeys([{ keys: 'ctrl+s', does: 'Apply changes', run: done, inInputs: true }]);
+  useHotkeys([{ keys: 'ctrl+s', description: 'Apply changes', run: done, inInputs: true }]);
   return (
     <>
       <header className="page-head">

@@ -1,7 +1,7 @@
 import type { ChartSpec, Encoding, ResultColumn } from '../../api/types.ts';
 
 /** Labels of the encoding channels of each chart type. The type ignores channels that are not listed. */
-const ROLES: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, string>>>> = {
+const CHANNEL_LABELS: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, string>>>> = {
   BigNumber: { value: 'Value', x: 'Trend axis', y: 'Trend value', compare: 'Compare with' },
   HeatMap: { x: 'X axis', y: 'Y axis', value: 'Color' },
   Pie: { x: 'Slices', value: 'Size' },
@@ -17,7 +17,7 @@ const ROLES: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, st
   PivotTable: { x: 'Columns', y: 'Rows', value: 'Values', values: 'More values' },
   Table: {},
 };
-const LINES: Partial<Record<keyof Encoding, string>> = {
+const DEFAULT_CHANNEL_LABELS: Partial<Record<keyof Encoding, string>> = {
   x: 'X axis',
   y: 'Y axis',
   series: 'Split by',
@@ -35,37 +35,43 @@ interface ColumnsPanelProps {
 
 /** Maps the result columns of a custom SQL query to encoding channels. */
 export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
-  const roles = Object.entries(ROLES[chart.type] ?? LINES) as [keyof Encoding, string][];
+  const channels = Object.entries(CHANNEL_LABELS[chart.type] ?? DEFAULT_CHANNEL_LABELS) as [
+    keyof Encoding,
+    string,
+  ][];
   const encoding = chart.encoding ?? {};
   if (columns.length === 0) return null;
-  const set = (role: keyof Encoding, names: string[]) => {
-    const { [role]: _, ...rest } = encoding;
+  const set = (channel: keyof Encoding, names: string[]) => {
+    const { [channel]: _, ...rest } = encoding;
     // Other types only report `values` as not shown, and have no field to change them.
     if (chart.type !== 'PivotTable') delete (rest as Encoding).values;
     onChange({
       encoding:
-        names.length > 0 ? { ...rest, [role]: role === 'y' || role === 'values' ? names : names[0] } : rest,
+        names.length > 0
+          ? { ...rest, [channel]: channel === 'y' || channel === 'values' ? names : names[0] }
+          : rest,
     });
   };
   return (
     <fieldset>
       <legend>Columns</legend>
-      {roles.map(([role, title]) => {
-        const value = encoding[role];
+      {channels.map(([channel, title]) => {
+        const value = encoding[channel];
         const several =
-          role === 'values' ||
-          (role === 'y' && !['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PointMap'].includes(chart.type));
+          channel === 'values' ||
+          (channel === 'y' &&
+            !['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PointMap'].includes(chart.type));
         const chosen = Array.isArray(value) ? value : value ? [value] : [];
         // A channel that takes several columns gets one extra, empty selector for adding the next.
         const slots = several ? [...chosen, ''] : [chosen[0] ?? ''];
         return slots.map((name, i) => (
-          <label key={`${role}-${name}`} className="slot">
+          <label key={`${channel}-${name}`} className="slot">
             <span className="sm t2">{i === 0 ? title : 'and'}</span>
             <select
               className="field grow"
               value={name}
               onChange={(event) =>
-                set(role, slots.map((n, at) => (at === i ? event.target.value : n)).filter(Boolean))
+                set(channel, slots.map((n, at) => (at === i ? event.target.value : n)).filter(Boolean))
               }
             >
               <option value="">{i === 0 ? 'none' : 'no more'}</option>

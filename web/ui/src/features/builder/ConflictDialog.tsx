@@ -5,19 +5,19 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
 import { Changes } from './Changes.tsx';
 import { changesBetween } from './draft.ts';
-import type { Draft } from './useDraft.ts';
+import type { DashboardDraft } from './useDraft.ts';
 
 interface ConflictDialogProps {
   slug: string;
-  draft: Draft;
+  draft: DashboardDraft;
   /** Overwrites the currently stored version. */
-  onMine: (version: number) => void;
+  onOverwrite: (version: number) => void;
   onCopy: () => void;
   onClose: () => void;
 }
 
 /** Resolves a concurrent edit: shows the differences and lets the user choose which version to keep. */
-export function ConflictDialog({ slug, draft, onMine, onCopy, onClose }: ConflictDialogProps) {
+export function ConflictDialog({ slug, draft, onOverwrite, onCopy, onClose }: ConflictDialogProps) {
   const theirs = useQuery({
     queryKey: ['conflict', slug],
     queryFn: () => loadDashboard(slug),
@@ -57,7 +57,7 @@ export function ConflictDialog({ slug, draft, onMine, onCopy, onClose }: Conflic
               className="btn primary"
               onClick={() => {
                 draft.rebase({ spec: stored, version: theirs.data.version }, true);
-                onMine(theirs.data.version);
+                onOverwrite(theirs.data.version);
               }}
             >
               Overwrite

@@ -17,7 +17,7 @@ import { FiltersEditor } from './FiltersEditor.tsx';
 import { warehouseName } from './save.ts';
 import { AddTab, TabsEditor } from './TabsEditor.tsx';
 import { TextEditor } from './TextEditor.tsx';
-import { useDraft } from './useDraft.ts';
+import { useDashboardDraft } from './useDraft.ts';
 import '../dashboards/dashboards.css';
 import './editor.css';
 
@@ -50,46 +50,46 @@ export function DashboardEditor({ slug }: { slug?: string }) {
   if (!ready || !session.data) return <Loading label="Loading the dashboard" />;
   const spec = found.data?.resource.spec ?? emptySpec(warehouse.data ?? '');
   return (
-    <Workshop
-      person={session.data.principal}
+    <DraftEditor
+      user={session.data.principal}
       stored={slug ? found.data : undefined}
       spec={slug || !found.data ? spec : { ...spec, title: `${spec.title} (copy)` }}
     />
   );
 }
 
-interface WorkshopProps {
-  person: string;
+interface DraftEditorProps {
+  user: string;
   /** The saved dashboard; undefined for a new dashboard. */
   stored: DashboardAnswer | undefined;
   spec: DashboardSpec;
 }
 
 /** The chart or text card that is being edited. */
-type Open = { chart: ChartSpec; isNew: boolean };
+type EditedChart = { chart: ChartSpec; isNew: boolean };
 
-function Workshop({ person, stored, spec: given }: WorkshopProps) {
+function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
   const slug = stored?.slug ?? '';
-  const draft = useDraft({ person, slug, spec: given, version: stored?.version ?? 0 });
+  const draft = useDashboardDraft({ user, slug, spec: initialSpec, version: stored?.version ?? 0 });
   const { spec, change } = draft;
   const [tab, setTab] = useState(() => tabOf(spec, undefined));
-  const [open, setOpen] = useState<Open | null>(null);
+  const [open, setOpen] = useState<EditedChart | null>(null);
   const [, navigate] = useLocation();
-  const shownTab = (spec.tabs ?? []).some((one) => one.name === tab) ? tab : tabOf(spec, undefined);
+  const shownTab = (spec.tabs ?? []).some((item) => item.name === tab) ? tab : tabOf(spec, undefined);
 
   useEffect(() => {
     document.title = `Edit ${spec.title} · Weir`;
   }, [spec.title]);
   useEffect(() => {
     if (!draft.dirty) return;
-    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
-    window.addEventListener('beforeunload', ask);
-    return () => window.removeEventListener('beforeunload', ask);
+    const confirmLeave = (event: BeforeUnloadEvent) => event.preventDefault();
+    window.addEventListener('beforeunload', confirmLeave);
+    return () => window.removeEventListener('beforeunload', confirmLeave);
   }, [draft.dirty]);
 
   /** Applies an edited chart. A reference to a shared query is preserved if the SQL is unchanged. */
-  const put = (chart: ChartSpec, isNew: boolean) => {
-    const old = spec.charts.find((one) => one.name === chart.name);
+  const applyChart = (chart: ChartSpec, isNew: boolean) => {
+    const old = spec.charts.find((item) => item.name === chart.name);
     const shared = old?.query && sqlOfChart(spec, old) === chart.sql;
     const { sql, ...rest } = chart;
     const next = shared && old.query ? { ...rest, query: old.query } : sql ? { ...rest, sql } : rest;
@@ -105,7 +105,7 @@ function Workshop({ person, stored, spec: given }: WorkshopProps) {
         chart={{ ...rest, sql: sqlOfChart(spec, open.chart) }}
         isNew={open.isNew}
         spec={spec}
-        onDone={(chart) => put(chart, open.isNew)}
+        onDone={(chart) => applyChart(chart, open.isNew)}
         onCancel={() => setOpen(null)}
       />
     );
@@ -129,7 +129,7 @@ function Workshop({ person, stored, spec: given }: WorkshopProps) {
           <button
             type="button"
             className="btn small"
-            onClick={() => draft.rebase({ spec: given, version: stored?.version ?? 0 }, false)}
+            onClick={() => draft.rebase({ spec: initialSpec, version: stored?.version ?? 0 }, false)}
           >
             Discard changes
           </button>
@@ -162,7 +162,7 @@ function Workshop({ person, stored, spec: given }: WorkshopProps) {
       {open && (
         <TextEditor
           text={open.chart.text ?? ''}
-          onDone={(text) => put({ ...open.chart, text }, open.isNew)}
+          onDone={(text) => applyChart({ ...open.chart, text }, open.isNew)}
           onCancel={() => setOpen(null)}
         />
       )}

@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { listDashboardVersions, loadDashboardVersion, saveDashboard } from '../../api/index.ts';
 import type { DashboardAnswer } from '../../api/types.ts';
 import { changesBetween, resourceOf } from './draft.ts';
-import { tellStored } from './save.ts';
+import { cacheSavedDashboard } from './save.ts';
 import { VersionsDialog } from './VersionsDialog.tsx';
 
 export function DashboardVersions({
@@ -26,7 +26,10 @@ export function DashboardVersions({
         editable === false
           ? null
           : async (old) =>
-              tellStored(client, await saveDashboard(slug, resourceOf(slug, old.spec, resource), version))
+              cacheSavedDashboard(
+                client,
+                await saveDashboard(slug, resourceOf(slug, old.spec, resource), version),
+              )
       }
       onClose={onClose}
     />

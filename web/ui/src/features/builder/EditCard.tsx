@@ -75,13 +75,13 @@ export function EditCard({ slug, spec, stored, chart, onKeyDown, ...actions }: E
         />
       </div>
       <div className="card-body">
-        <Picture slug={slug} spec={spec} stored={stored} chart={chart} />
+        <CardContent slug={slug} spec={spec} stored={stored} chart={chart} />
       </div>
     </section>
   );
 }
 
-interface PictureProps {
+interface CardContentProps {
   slug: string;
   spec: DashboardSpec;
   stored: DashboardSpec | null;
@@ -89,8 +89,8 @@ interface PictureProps {
 }
 
 /** The content of a card. Memoized so that moving one card does not re-render the other charts. */
-const Picture = memo(
-  function Picture({ slug, spec, stored, chart }: PictureProps) {
+const CardContent = memo(
+  function CardContent({ slug, spec, stored, chart }: CardContentProps) {
     if (chart.type === 'Text') {
       return (
         <div className="text-card scroll">
@@ -112,11 +112,11 @@ const Picture = memo(
     sqlOfChart(old.spec, old.chart) === sqlOfChart(now.spec, now.chart),
 );
 
-const ALL = { choices: {}, asOf: null, refresh: 0, everySeconds: 0 };
+const UNFILTERED = { choices: {}, asOf: null, refresh: 0, everySeconds: 0 };
 
 function StoredRows({ slug, chart }: { slug: string; chart: ChartSpec }) {
-  const rows = useChartData(chart, { slug, ...ALL });
-  return <Drawn chart={chart} data={rows.data?.data} error={rows.error} />;
+  const rows = useChartData(chart, { slug, ...UNFILTERED });
+  return <ChartResult chart={chart} data={rows.data?.data} error={rows.error} />;
 }
 
 function NewRows({
@@ -129,10 +129,10 @@ function NewRows({
   chart: ChartSpec;
 }) {
   const rows = useRows(sql, namespace, chart);
-  return <Drawn chart={chart} data={rows.data} error={rows.error} />;
+  return <ChartResult chart={chart} data={rows.data} error={rows.error} />;
 }
 
-function Drawn({
+function ChartResult({
   chart,
   data,
   error,

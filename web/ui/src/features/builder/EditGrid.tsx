@@ -3,7 +3,7 @@ import type { ChartSpec, DashboardSpec, LayoutItem } from '../../api/types.ts';
 import { layoutOn } from '../dashboards/layout.ts';
 import { withLayout } from './draft.ts';
 import { EditCard } from './EditCard.tsx';
-import { afterKey, COLUMNS, fromGrid, toGrid } from './moves.ts';
+import { COLUMNS, fromGrid, layoutAfterKey, toGrid } from './moves.ts';
 
 /** Must match `.dashboard-grid`, so that a dashboard looks the same in the editor. */
 const ROW_PX = 8;
@@ -36,18 +36,18 @@ const key = (items: LayoutItem[]) =>
 export function EditGrid({ slug, spec, stored, tab, onChange, ...actions }: EditGridProps) {
   const { width, containerRef, mounted } = useContainerWidth();
   const items = layoutOn(spec, tab);
-  const take = (next: LayoutItem[]) => {
+  const applyLayout = (next: LayoutItem[]) => {
     if (key(next) !== key(items)) onChange(withLayout(spec, tab, next));
   };
   const card = (item: LayoutItem) => {
-    const chart = spec.charts.find((one) => one.name === item.chart);
+    const chart = spec.charts.find((other) => other.name === item.chart);
     if (!chart) return null;
     const move = (event: React.KeyboardEvent) => {
       if (!event.altKey) return;
-      const next = afterKey(items, chart.name, event.key, event.shiftKey);
+      const next = layoutAfterKey(items, chart.name, event.key, event.shiftKey);
       if (!next) return;
       event.preventDefault();
-      take(next);
+      applyLayout(next);
     };
     return <EditCard slug={slug} spec={spec} stored={stored} chart={chart} onKeyDown={move} {...actions} />;
   };
@@ -65,8 +65,8 @@ export function EditGrid({ slug, spec, stored, tab, onChange, ...actions }: Edit
           }}
           dragConfig={{ handle: '.card-head', cancel: 'button, input, .pop' }}
           resizeConfig={{ handles: ['se', 's', 'e'] }}
-          onDragStop={(layout) => take(fromGrid(layout))}
-          onResizeStop={(layout) => take(fromGrid(layout))}
+          onDragStop={(layout) => applyLayout(fromGrid(layout))}
+          onResizeStop={(layout) => applyLayout(fromGrid(layout))}
         >
           {items.map((item) => (
             <div key={item.chart} className="edit-item">

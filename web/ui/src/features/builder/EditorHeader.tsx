@@ -11,12 +11,12 @@ import { Popover } from '../../ui/Popover.tsx';
 import { ConflictDialog } from './ConflictDialog.tsx';
 import { resourceOf } from './draft.ts';
 import { SettingsForm } from './SettingsForm.tsx';
-import { saveNew, tellStored } from './save.ts';
-import type { Draft } from './useDraft.ts';
+import { cacheSavedDashboard, createDashboard } from './save.ts';
+import type { DashboardDraft } from './useDraft.ts';
 import { YamlDialog } from './YamlDialog.tsx';
 
 interface EditorHeaderProps {
-  draft: Draft;
+  draft: DashboardDraft;
   stored: DashboardAnswer | undefined;
   onAddChart: () => void;
   onAddText: () => void;
@@ -30,27 +30,27 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
   const [, navigate] = useLocation();
   const [yaml, setYaml] = useState(false);
   const slug = stored?.slug ?? '';
-  const leave = (answer: DashboardAnswer) => {
-    draft.forget();
-    tellStored(client, answer);
-    navigate(`/d/${encodeURIComponent(answer.slug)}`);
+  const leave = (response: DashboardAnswer) => {
+    draft.discard();
+    cacheSavedDashboard(client, response);
+    navigate(`/d/${encodeURIComponent(response.slug)}`);
   };
   const save = useMutation({
     mutationFn: (version: number) =>
-      slug ? saveDashboard(slug, resourceOf(slug, spec, stored?.resource), version) : saveNew(spec),
+      slug ? saveDashboard(slug, resourceOf(slug, spec, stored?.resource), version) : createDashboard(spec),
     onSuccess: leave,
   });
   const copy = useMutation({
-    mutationFn: () => saveNew({ ...spec, title: `${spec.title} (copy)` }),
+    mutationFn: () => createDashboard({ ...spec, title: `${spec.title} (copy)` }),
     onSuccess: leave,
   });
   const ready = spec.charts.length > 0 && spec.title.trim() !== '' && !save.isPending;
   const start = () => ready && save.mutate(draft.version);
   useHotkeys([
-    { keys: 'ctrl+s', does: 'Save', run: start, inInputs: true },
-    { keys: 'ctrl+z', does: 'Undo', run: () => undo?.() },
-    { keys: 'ctrl+y', does: 'Redo', run: () => redo?.() },
-    { keys: 'c', does: 'Add a chart', run: onAddChart },
+    { keys: 'ctrl+s', description: 'Save', run: start, inInputs: true },
+    { keys: 'ctrl+z', description: 'Undo', run: () => undo?.() },
+    { keys: 'ctrl+y', description: 'Redo', run: () => redo?.() },
+    { keys: 'c', description: 'Add a chart', run: onAddChart },
   ]);
   const conflict = save.error instanceof WeirError && save.error.code === 'COMMIT_CONFLICT';
   return (
@@ -114,7 +114,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
           type="button"
           className="btn"
           onClick={() => {
-            draft.forget();
+            draft.discard();
             onClose();
           }}
         >
@@ -130,7 +130,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
         <ConflictDialog
           slug={slug}
           draft={draft}
-          onMine={(version) => save.mutate(version)}
+          onOverwrite={(version) => save.mutate(version)}
           onCopy={() => copy.mutate()}
           onClose={() => save.reset()}
         />
@@ -140,7 +140,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
           resource={resourceOf(slug || 'new-dashboard', spec, stored?.resource)}
           edit={{
             check: (resource) => checkDashboard(slug || 'new-dashboard', resource),
-            take: (resource) => {
+            apply: (resource) => {
               setYaml(false);
               draft.change(resource.spec);
             },

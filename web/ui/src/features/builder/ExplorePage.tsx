@@ -17,7 +17,7 @@ export function ExplorePage() {
   const [search] = useSearchParams();
   const table = search.get('table');
   const builder = useBuilder({ name: 'chart', type: 'Table', sql: search.get('sql') ?? '' }, undefined, true);
-  useFirstTable(builder, table);
+  useInitialTable(builder, table);
   useEffect(() => {
     document.title = 'New chart · Weir';
   }, []);
@@ -49,12 +49,12 @@ export function ExplorePage() {
 }
 
 /** Selects the table from the URL once, as soon as the catalog has loaded. */
-function useFirstTable(builder: ReturnType<typeof useBuilder>, table: string | null) {
-  const begun = useRef(false);
+function useInitialTable(builder: ReturnType<typeof useBuilder>, table: string | null) {
+  const started = useRef(false);
   const { tables, chooseTable } = builder;
   useEffect(() => {
-    if (begun.current || !table || tables.length === 0) return;
-    begun.current = true;
+    if (started.current || !table || tables.length === 0) return;
+    started.current = true;
     void chooseTable(table);
   }, [table, tables, chooseTable]);
 }

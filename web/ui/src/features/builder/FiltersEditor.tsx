@@ -3,7 +3,7 @@ import type { DashboardSpec, FilterSpec } from '../../api/types.ts';
 import { typeKind } from '../../ui/format.ts';
 import { ChevronDown, Plus } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
-import { freeName, nameFrom, removeFilter, sqlOfChart } from './draft.ts';
+import { nameFrom, removeFilter, sqlOfChart, uniqueName } from './draft.ts';
 import type { KnownField, TableChoice } from './start.ts';
 import { useFields } from './useBuilder.ts';
 
@@ -22,9 +22,9 @@ const typeFor = (field: KnownField): FilterSpec['type'] => {
 /** Returns the tables that the charts mention. A filter on any other table would have no effect. */
 function tablesInUse(spec: DashboardSpec, tables: TableChoice[]): TableChoice[] {
   const text = spec.charts.map((chart) => sqlOfChart(spec, chart).toLowerCase()).join('\n');
-  const words = new Set(text.split(/[^\p{L}\p{N}_]+/u));
+  const identifiers = new Set(text.split(/[^\p{L}\p{N}_]+/u));
   return tables.filter(
-    (table) => words.has(table.name.toLowerCase()) || text.includes(`"${table.name.toLowerCase()}"`),
+    (table) => identifiers.has(table.name.toLowerCase()) || text.includes(`"${table.name.toLowerCase()}"`),
   );
 }
 
@@ -33,7 +33,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
   const { tables } = useFields(undefined);
   const filters = spec.filters ?? [];
   const add = (table: TableChoice, field: KnownField) => {
-    const name = freeName(
+    const name = uniqueName(
       nameFrom(field.name, 'filter'),
       filters.map((filter) => filter.name),
     );

@@ -19,7 +19,7 @@ import {
   TableProperties,
   Waypoints,
 } from '../../ui/icons.ts';
-import { KINDS, type Kind } from './kinds.ts';
+import { type ChartKind, KINDS } from './kinds.ts';
 
 const ICONS: Record<string, typeof Hash> = {
   Number: Hash,
@@ -44,30 +44,30 @@ const ICONS: Record<string, typeof Hash> = {
 };
 
 interface KindPickerProps {
-  can: (kind: Kind) => boolean;
-  kind: Kind | undefined;
-  onChoose: (kind: Kind) => void;
+  isAvailable: (kind: ChartKind) => boolean;
+  kind: ChartKind | undefined;
+  onChoose: (kind: ChartKind) => void;
 }
 
 /** Selects the chart type. A type that does not fit the data is disabled and shows its requirements. */
-export function KindPicker({ can, kind, onChoose }: KindPickerProps) {
+export function KindPicker({ isAvailable, kind, onChoose }: KindPickerProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border.
     <div className="kinds" role="group" aria-label="Chart type">
-      {KINDS.map((one) => {
-        const Icon = ICONS[one.name] ?? Table;
-        const fits = can(one);
+      {KINDS.map((item) => {
+        const Icon = ICONS[item.name] ?? Table;
+        const fits = isAvailable(item);
         return (
           <button
-            key={one.name}
+            key={item.name}
             type="button"
-            aria-pressed={one === kind}
+            aria-pressed={item === kind}
             aria-disabled={!fits}
-            title={fits ? one.name : `Requires ${one.needs}`}
-            onClick={() => fits && onChoose(one)}
+            title={fits ? item.name : `Requires ${item.requires}`}
+            onClick={() => fits && onChoose(item)}
           >
             <Icon size={16} aria-hidden="true" />
-            {one.name}
+            {item.name}
           </button>
         );
       })}

@@ -25,8 +25,8 @@ export function OptionsPanel({ chart, columns, filters, onChange }: OptionsPanel
   const currencies = useId();
   const setFormat = (part: NumberFormatSpec) => {
     const next = { ...format, ...part };
-    const said = Object.fromEntries(Object.entries(next).filter(([, v]) => v !== undefined && v !== ''));
-    onChange({ format: said });
+    const defined = Object.fromEntries(Object.entries(next).filter(([, v]) => v !== undefined && v !== ''));
+    onChange({ format: defined });
   };
   const { crossFilter } = chart;
   const money = format.kind === 'Money';

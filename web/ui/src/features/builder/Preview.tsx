@@ -1,7 +1,7 @@
 import { lazy, Suspense, useRef, useState } from 'react';
 import { WeirError } from '../../api/client.ts';
 import type { Catalog, ChartSpec } from '../../api/types.ts';
-import { QUIET_MILLIS, useAfter } from '../../ui/Delayed.tsx';
+import { LOADING_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { duration, exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
@@ -17,7 +17,7 @@ const ROWS: ChartSpec = { name: 'rows', title: 'Rows', type: 'Table', limit: 200
 /** The live preview of the chart, with an editable title. */
 export function Preview({ builder }: { builder: Builder }) {
   const { chart, change, rows } = builder;
-  const busy = useAfter(rows.isFetching, QUIET_MILLIS);
+  const busy = useAfter(rows.isFetching, LOADING_DELAY_MILLIS);
   return (
     <section className="card builder-preview" aria-label="Preview" aria-busy={rows.isFetching}>
       <div className="card-head">
@@ -37,7 +37,7 @@ export function Preview({ builder }: { builder: Builder }) {
         )}
       </div>
       <div className="card-body">
-        <Drawn chart={chart} rows={rows} />
+        <ChartResult chart={chart} rows={rows} />
       </div>
       {busy && rows.data && (
         <div className="thin-bar" role="status" aria-label="Refreshing">
@@ -48,7 +48,7 @@ export function Preview({ builder }: { builder: Builder }) {
   );
 }
 
-function Drawn({ chart, rows }: { chart: ChartSpec; rows: Builder['rows'] }) {
+function ChartResult({ chart, rows }: { chart: ChartSpec; rows: Builder['rows'] }) {
   if (rows.error) return <ErrorNote error={rows.error} />;
   if (!rows.data) {
     return chart.sql ? (
@@ -61,7 +61,7 @@ function Drawn({ chart, rows }: { chart: ChartSpec; rows: Builder['rows'] }) {
   return <ChartView spec={{ ...chart, name: chart.name || 'chart' }} data={rows.data} />;
 }
 
-type Below = 'rows' | 'sql';
+type DetailsTab = 'rows' | 'sql';
 
 interface DetailsProps {
   builder: Builder;
@@ -70,7 +70,7 @@ interface DetailsProps {
 
 /** Shows the rows and the SQL of the chart. The user can switch to editing the SQL. */
 export function Details({ builder, catalog }: DetailsProps) {
-  const [tab, setTab] = useState<Below>(builder.byHand ? 'sql' : 'rows');
+  const [tab, setTab] = useState<DetailsTab>(builder.byHand ? 'sql' : 'rows');
   const { rows } = builder;
   return (
     <section className="card builder-details" aria-label="Rows and SQL">
@@ -109,14 +109,14 @@ function Statement({ builder, catalog }: DetailsProps) {
     );
   }
   const { error } = builder.rows;
-  const placed =
+  const locatedError =
     error instanceof WeirError && error.line !== null ? { ...error, message: error.message } : null;
   return (
     <Suspense fallback={<Loading label="Loading the editor" />}>
       <Editor
         initial={sql}
         catalog={catalog}
-        error={placed}
+        error={locatedError}
         handle={handle}
         change={builder.writeSql}
         run={() => void builder.rows.refetch()}

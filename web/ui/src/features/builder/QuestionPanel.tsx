@@ -3,17 +3,17 @@ import { Clock, Hash, Plus, ToggleLeft, Type, X } from '../../ui/icons.ts';
 import {
   AGGREGATES,
   type Aggregate,
+  type BuilderQuery,
   CYCLES,
   GRAINS,
   type Grain,
   type Group,
   type Measure,
   type Order,
-  type Question,
 } from './question.ts';
 import { groupFor, type KnownField, numbersOf } from './start.ts';
 
-const WORDS: Record<Aggregate, string> = {
+const AGGREGATE_LABELS: Record<Aggregate, string> = {
   count: 'Row count',
   distinct: 'Distinct count',
   sum: 'Sum',
@@ -34,18 +34,18 @@ const LIMITS = [5, 10, 15, 20, 50, 100, 1000];
 const GROUPS_MAX = 3;
 const MEASURES_MAX = 8;
 
-interface QuestionPanelProps {
-  question: Question;
+interface QueryPanelProps {
+  query: BuilderQuery;
   fields: KnownField[];
-  onAsk: (question: Question) => void;
+  onChange: (query: BuilderQuery) => void;
 }
 
 /** Edits the measures, groups, order and limit of a builder query. */
-export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
-  const { groups, measures, order, limit } = question;
+export function QueryPanel({ query, fields, onChange }: QueryPanelProps) {
+  const { groups, measures, order, limit } = query;
   const numbers = numbersOf(fields);
-  const setGroups = (next: Group[]) => onAsk({ ...question, groups: next });
-  const setMeasures = (next: Measure[]) => onAsk({ ...question, measures: next });
+  const setGroups = (next: Group[]) => onChange({ ...query, groups: next });
+  const setMeasures = (next: Measure[]) => onChange({ ...query, measures: next });
   const add = (field: KnownField) => {
     if (typeKind(field.type) === 'number' && !field.key)
       setMeasures([...measures.filter((m) => m.column), { aggregate: 'mean', column: field.name }]);
@@ -70,7 +70,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
             >
               {AGGREGATES.filter((a) => a === 'count' || a === 'distinct' || numbers.length > 0).map((a) => (
                 <option key={a} value={a}>
-                  {WORDS[a]}
+                  {AGGREGATE_LABELS[a]}
                 </option>
               ))}
             </select>
@@ -86,7 +86,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
             )}
             {measures.length > 1 && (
               <Remove
-                what={`measure ${i + 1}`}
+                noun={`measure ${i + 1}`}
                 onClick={() => setMeasures(measures.filter((_, at) => at !== i))}
               />
             )}
@@ -94,7 +94,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
         ))}
         {measures.length < MEASURES_MAX && (
           <AddButton
-            what="measure"
+            noun="measure"
             onClick={() =>
               setMeasures([
                 ...measures,
@@ -123,17 +123,17 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
                 if (field) setGroups(groups.map((g, at) => (at === i ? groupFor(field) : g)));
               }}
             />
-            <Fineness
+            <Granularity
               group={group}
               field={fields.find((f) => f.name === group.column)}
               onChange={(next) => setGroups(groups.map((g, at) => (at === i ? next : g)))}
             />
-            <Remove what={`group ${i + 1}`} onClick={() => setGroups(groups.filter((_, at) => at !== i))} />
+            <Remove noun={`group ${i + 1}`} onClick={() => setGroups(groups.filter((_, at) => at !== i))} />
           </div>
         ))}
         {groups.length < GROUPS_MAX && (
           <AddButton
-            what="group"
+            noun="group"
             onClick={() => {
               const free = fields.filter((f) => !f.key && !groups.some((g) => g.column === f.name));
               // Prefer a non-numeric column as the default group.
@@ -151,7 +151,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
               className="field"
               aria-label="Order"
               value={order}
-              onChange={(event) => onAsk({ ...question, order: event.target.value as Order })}
+              onChange={(event) => onChange({ ...query, order: event.target.value as Order })}
             >
               {(Object.keys(ORDERS) as Order[]).map((name) => (
                 <option key={name} value={name}>
@@ -163,7 +163,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
               className="field"
               aria-label="Row limit"
               value={limit ?? ''}
-              onChange={(event) => onAsk({ ...question, limit: Number(event.target.value) || null })}
+              onChange={(event) => onChange({ ...query, limit: Number(event.target.value) || null })}
             >
               <option value="">all</option>
               {[...new Set([...LIMITS, ...(limit ? [limit] : [])])].map((n) => (
@@ -176,7 +176,7 @@ export function QuestionPanel({ question, fields, onAsk }: QuestionPanelProps) {
         </fieldset>
       )}
       <fieldset>
-        <legend>Columns of {question.table}</legend>
+        <legend>Columns of {query.table}</legend>
         <div className="columns">
           {fields.map((field) => (
             <button
@@ -221,14 +221,14 @@ const ColumnSelect = ({ label, value, fields, onChange }: ColumnSelectProps) => 
   </select>
 );
 
-interface FinenessProps {
+interface GranularityProps {
   group: Group;
   field: KnownField | undefined;
   onChange: (group: Group) => void;
 }
 
 /** Selects the time grain of a temporal group, or the bin width of a numeric group. */
-function Fineness({ group, field, onChange }: FinenessProps) {
+function Granularity({ group, field, onChange }: GranularityProps) {
   const { column } = group;
   const kind = typeKind(field?.type ?? '');
   if (kind === 'time') {
@@ -251,8 +251,8 @@ function Fineness({ group, field, onChange }: FinenessProps) {
     );
   }
   if (kind !== 'number') return null;
-  const suited = field ? groupFor(field).step : undefined;
-  const base = group.step ?? suited ?? 10;
+  const suggested = field ? groupFor(field).step : undefined;
+  const base = group.step ?? suggested ?? 10;
   return (
     <select
       className="field"
@@ -272,11 +272,11 @@ function Fineness({ group, field, onChange }: FinenessProps) {
   );
 }
 
-const Remove = ({ what, onClick }: { what: string; onClick: () => void }) => (
+const Remove = ({ noun, onClick }: { noun: string; onClick: () => void }) => (
   <button
     type="button"
     className="btn ghost small icon"
-    aria-label={`Remove ${what}`}
+    aria-label={`Remove ${noun}`}
     title="Remove"
     onClick={onClick}
   >
@@ -284,9 +284,9 @@ const Remove = ({ what, onClick }: { what: string; onClick: () => void }) => (
   </button>
 );
 
-const AddButton = ({ what, onClick }: { what: string; onClick: () => void }) => (
+const AddButton = ({ noun, onClick }: { noun: string; onClick: () => void }) => (
   <button type="button" className="btn ghost small" onClick={onClick}>
     <Plus size={14} aria-hidden="true" />
-    Add a {what}
+    Add a {noun}
   </button>
 );

@@ -46,9 +46,9 @@ export function SettingsForm({ spec, onChange }: SettingsFormProps) {
           onChange={(event) => onChange({ ...spec, refresh: { everySeconds: Number(event.target.value) } })}
         >
           {[...REFRESHES, ...(known ? [] : [[seconds, `every ${seconds} seconds`] as const])].map(
-            ([each, words]) => (
+            ([each, label]) => (
               <option key={each} value={each}>
-                {words}
+                {label}
               </option>
             ),
           )}

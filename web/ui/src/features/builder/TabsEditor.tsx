@@ -1,7 +1,7 @@
 import type { DashboardSpec } from '../../api/types.ts';
 import { Plus, Trash2 } from '../../ui/icons.ts';
 import { chartsOn } from '../dashboards/layout.ts';
-import { freeName, removeChart } from './draft.ts';
+import { removeChart, uniqueName } from './draft.ts';
 
 interface TabsEditorProps {
   spec: DashboardSpec;
@@ -16,7 +16,7 @@ export function AddTab({ spec, onSelect, onChange }: Omit<TabsEditorProps, 'sele
   const add = () => {
     const taken = tabs.map((tab) => tab.name);
     const first = tabs.length === 0 ? [{ name: 'overview', title: 'Overview' }] : [];
-    const name = freeName('tab', [...taken, 'overview']);
+    const name = uniqueName('tab', [...taken, 'overview']);
     onChange({ ...spec, tabs: [...tabs, ...first, { name, title: 'New tab' }] });
     onSelect(name);
   };

@@ -36,7 +36,7 @@ export function VersionsDialog<R extends Resource>(props: VersionsDialogProps<R>
     queryFn: list,
     placeholderData: (previous) => previous,
   });
-  const one = useQuery({
+  const selectedVersion = useQuery({
     queryKey: [kind, 'version', slug, chosen],
     queryFn: () => load(chosen as number),
     enabled: chosen !== null,
@@ -54,7 +54,7 @@ export function VersionsDialog<R extends Resource>(props: VersionsDialogProps<R>
             <li key={saved.version}>
               <VersionButton
                 saved={saved}
-                now={i === 0}
+                isCurrent={i === 0}
                 pressed={i === 0 ? chosen === null : saved.version === chosen}
                 onClick={() => setChosen(i === 0 ? null : saved.version)}
               />
@@ -63,9 +63,11 @@ export function VersionsDialog<R extends Resource>(props: VersionsDialogProps<R>
         </ol>
         <div className="version-detail">
           {chosen === null && <p className="t2">This is the current {kind}. Select a version to compare.</p>}
-          {one.error && <ErrorNote error={one.error} />}
-          {chosen !== null && one.isPending && <Loading />}
-          {one.data && chosen !== null && <Old {...props} chosen={chosen} old={one.data} />}
+          {selectedVersion.error && <ErrorNote error={selectedVersion.error} />}
+          {chosen !== null && selectedVersion.isPending && <Loading />}
+          {selectedVersion.data && chosen !== null && (
+            <VersionDetails {...props} chosen={chosen} old={selectedVersion.data} />
+          )}
         </div>
       </div>
       <div className="dialog-foot">
@@ -79,26 +81,32 @@ export function VersionsDialog<R extends Resource>(props: VersionsDialogProps<R>
 
 interface VersionButtonProps {
   saved: SavedVersion;
-  now: boolean;
+  isCurrent: boolean;
   pressed: boolean;
   onClick: () => void;
 }
 
-function VersionButton({ saved, now, pressed, onClick }: VersionButtonProps) {
+function VersionButton({ saved, isCurrent, pressed, onClick }: VersionButtonProps) {
   return (
     <button type="button" className="btn ghost version" aria-pressed={pressed} onClick={onClick}>
       <span title={dateTime(saved.savedEpochMillis)}>{ago(saved.savedEpochMillis)}</span>
       <span className="t2">
         {saved.savedBy}
-        {now && ' · current'}
+        {isCurrent && ' · current'}
       </span>
     </button>
   );
 }
 
-type OldProps<R extends Resource> = VersionsDialogProps<R> & { chosen: number; old: R };
+type VersionDetailsProps<R extends Resource> = VersionsDialogProps<R> & { chosen: number; old: R };
 
-function Old<R extends Resource>({ chosen, old, changesSince, restore, onClose }: OldProps<R>) {
+function VersionDetails<R extends Resource>({
+  chosen,
+  old,
+  changesSince,
+  restore,
+  onClose,
+}: VersionDetailsProps<R>) {
   const [yaml, setYaml] = useState(false);
   const restoring = useMutation({ mutationFn: async () => restore?.(old), onSuccess: onClose });
   return (

@@ -13,7 +13,7 @@ interface YamlDialogProps<R extends Resource> {
   edit?: {
     /** Validates the resource on the server, and rejects if it is invalid. */
     check: (resource: R) => Promise<unknown>;
-    take: (resource: R) => void;
+    apply: (resource: R) => void;
   };
   onClose: () => void;
 }
@@ -21,14 +21,14 @@ interface YamlDialogProps<R extends Resource> {
 /** Shows a dashboard or notebook as YAML, to copy, download or edit. */
 export function YamlDialog<R extends Resource>({ resource, edit, onClose }: YamlDialogProps<R>) {
   const [text, setText] = useState(() => toYaml(resource));
-  const take = useMutation({
+  const apply = useMutation({
     mutationFn: async () => {
       const next = fromYaml<R>(text, resource.kind);
       // Validate under the original metadata: a name edited in the YAML is ignored on save.
       await edit?.check({ ...next, metadata: resource.metadata });
       return next;
     },
-    onSuccess: (next) => edit?.take(next),
+    onSuccess: (next) => edit?.apply(next),
   });
   return (
     <Dialog label="YAML" className="wide-dialog" onClose={onClose}>
@@ -53,7 +53,7 @@ export function YamlDialog<R extends Resource>({ resource, edit, onClose }: Yaml
         value={text}
         onChange={(event) => setText(event.target.value)}
       />
-      {take.error && <ErrorNote error={take.error} />}
+      {apply.error && <ErrorNote error={apply.error} />}
       <div className="dialog-foot">
         <button type="button" className="btn" onClick={onClose}>
           Close
@@ -62,8 +62,8 @@ export function YamlDialog<R extends Resource>({ resource, edit, onClose }: Yaml
           <button
             type="button"
             className="btn primary"
-            disabled={take.isPending}
-            onClick={() => take.mutate()}
+            disabled={apply.isPending}
+            onClick={() => apply.mutate()}
           >
             Apply
           </button>

@@ -3,16 +3,16 @@ import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import {
   addChart,
   changesBetween,
-  freeName,
   moveToTab,
   nameFrom,
   removeFilter,
   resourceOf,
+  uniqueName,
 } from './draft.ts';
-import { lookOf, shapeOf, suggest } from './kinds.ts';
-import { afterKey } from './moves.ts';
-import { columnNames, type Question, questionOf, sqlOf, titleOf } from './question.ts';
-import { columnsOf, firstQuestion } from './start.ts';
+import { appearanceOf, shapeOf, suggestKind } from './kinds.ts';
+import { layoutAfterKey } from './moves.ts';
+import { type BuilderQuery, columnNames, parseBuilderQuery, sqlOf, titleOf } from './question.ts';
+import { columnsOf, defaultQuery } from './start.ts';
 import { fromYaml, toYaml } from './yaml.ts';
 
 const fields = [
@@ -21,7 +21,7 @@ const fields = [
   { name: 'delay', type: 'BIGINT', min: '-60', max: '1688' },
   { name: 'Full name', type: 'VARCHAR' },
 ];
-const question: Question = {
+const query: BuilderQuery = {
   table: 'flights',
   groups: [{ column: 'date', grain: 'month' }, { column: 'Full name' }],
   measures: [{ aggregate: 'count' }, { aggregate: 'p90', column: 'delay' }],
@@ -31,7 +31,7 @@ const question: Question = {
 
 describe('questions', () => {
   it('should be generated as plain SQL', () => {
-    expect(sqlOf({ ...question, order: 'largest', limit: 20 })).toBe(`SELECT
+    expect(sqlOf({ ...query, order: 'largest', limit: 20 })).toBe(`SELECT
   date_trunc('month', date) AS month,
   "Full name",
   count(*) AS number_of_rows,
@@ -42,20 +42,22 @@ ORDER BY 3 DESC, 1, 2
 LIMIT 20`);
   });
 
-  it.each<Question>([
-    question,
-    { ...question, table: 'sales."odd table"', order: 'newest' },
-    { ...question, groups: [], measures: [{ aggregate: 'distinct', column: 'a "b" AS c' }] },
-    { ...question, groups: [{ column: 'delay', step: 0.5 }], order: 'largest', limit: 5 },
+  it.each<BuilderQuery>([
+    query,
+    { ...query, table: 'sales."odd table"', order: 'newest' },
+    { ...query, groups: [], measures: [{ aggregate: 'distinct', column: 'a "b" AS c' }] },
+    { ...query, groups: [{ column: 'delay', step: 0.5 }], order: 'largest', limit: 5 },
     {
-      ...question,
+      ...query,
       groups: [
         { column: 'date', grain: 'weekday' },
         { column: 'date', grain: 'hour of day' },
       ],
     },
-  ])('should be found again in their SQL', (one) => {
-    expect(questionOf(sqlOf(one))).toEqual(one.groups.length === 0 ? { ...one, order: 'groups' } : one);
+  ])('should be found again in their SQL', (item) => {
+    expect(parseBuilderQuery(sqlOf(item))).toEqual(
+      item.groups.length === 0 ? { ...item, order: 'groups' } : item,
+    );
   });
 
   it('should not be parsed from custom SQL', () => {
@@ -65,26 +67,26 @@ LIMIT 20`);
       'SELECT\n  a + b\nFROM t',
       '',
     ])
-      expect(questionOf(sql)).toBeNull();
+      expect(parseBuilderQuery(sql)).toBeNull();
   });
 
   it('should give each column a unique name', () => {
-    const twice = { ...question, groups: [{ column: 'month' }, { column: 'date', grain: 'month' as const }] };
+    const twice = { ...query, groups: [{ column: 'month' }, { column: 'date', grain: 'month' as const }] };
     expect(columnNames(twice).slice(0, 2)).toEqual(['month', 'month_2']);
-    expect(titleOf(question)).toBe('Flights, p90 of delay by month and Full name');
+    expect(titleOf(query)).toBe('Flights, p90 of delay by month and Full name');
   });
 });
 
 describe('the kind of a chart', () => {
-  const kind = (one: Question) =>
-    suggest(shapeOf(columnsOf(one, fields), columnNames(one).slice(0, one.groups.length))).name;
+  const kind = (item: BuilderQuery) =>
+    suggestKind(shapeOf(columnsOf(item, fields), columnNames(item).slice(0, item.groups.length))).name;
 
   it('should follow from the columns', () => {
-    expect(kind(firstQuestion('flights', fields))).toBe('Line');
-    expect(kind({ ...question, groups: [] })).toBe('Scatter');
-    expect(kind({ ...question, groups: [{ column: 'Full name' }] })).toBe('Ranking');
-    expect(kind({ ...question, groups: [{ column: 'delay', step: 10 }] })).toBe('Histogram');
-    expect(firstQuestion('flights', fields).groups).toEqual([{ column: 'date', grain: 'week' }]);
+    expect(kind(defaultQuery('flights', fields))).toBe('Line');
+    expect(kind({ ...query, groups: [] })).toBe('Scatter');
+    expect(kind({ ...query, groups: [{ column: 'Full name' }] })).toBe('Ranking');
+    expect(kind({ ...query, groups: [{ column: 'delay', step: 10 }] })).toBe('Histogram');
+    expect(defaultQuery('flights', fields).groups).toEqual([{ column: 'date', grain: 'week' }]);
   });
 
   it('should put time on the x axis, regardless of the group order', () => {
@@ -94,7 +96,7 @@ describe('the kind of a chart', () => {
       { name: 'n', type: 'BIGINT', nullable: true },
     ];
     const shape = shapeOf(columns);
-    expect(lookOf(suggest(shape), shape)).toMatchObject({
+    expect(appearanceOf(suggestKind(shape), shape)).toMatchObject({
       type: 'Line',
       encoding: { x: 'day', y: ['n'], series: 'who' },
     });
@@ -123,7 +125,7 @@ describe('a draft', () => {
     expect(nameFrom('2024: Ça va?', 'chart')).toBe('ca-va');
     expect(nameFrom('数', 'chart')).toBe('chart');
     expect(nameFrom('x'.repeat(100), 'chart')).toHaveLength(63);
-    expect(freeName('x'.repeat(63), ['x'.repeat(63)])).toHaveLength(61);
+    expect(uniqueName('x'.repeat(63), ['x'.repeat(63)])).toHaveLength(61);
   });
 
   it('should move a chart to another tab, and remove all references to a filter', () => {
@@ -179,18 +181,18 @@ describe('arrow keys', () => {
     { chart: 'a', x: 0, y: 0, w: 6, h: 10 },
     { chart: 'b', x: 0, y: 10, w: 6, h: 5 },
   ];
-  const places = (key: string, resize = false) =>
-    afterKey(items, 'a', key, resize)
+  const positions = (key: string, resize = false) =>
+    layoutAfterKey(items, 'a', key, resize)
       ?.sort((a, b) => a.chart.localeCompare(b.chart))
       .map((i) => [i.x, i.y, i.w, i.h]);
 
   it('should move a chart past its neighbor, and sideways', () => {
-    expect(places('ArrowDown')).toEqual([
+    expect(positions('ArrowDown')).toEqual([
       [0, 5, 6, 10],
       [0, 0, 6, 5],
     ]);
-    expect(places('ArrowRight')?.[0]).toEqual([1, 0, 6, 10]);
-    expect(places('x')).toBeUndefined();
+    expect(positions('ArrowRight')?.[0]).toEqual([1, 0, 6, 10]);
+    expect(positions('x')).toBeUndefined();
   });
 
   it('should swap a chart with the adjacent one', () => {
@@ -198,17 +200,17 @@ describe('arrow keys', () => {
       { chart: 'a', x: 0, y: 0, w: 4, h: 10 },
       { chart: 'b', x: 4, y: 0, w: 8, h: 10 },
     ];
-    expect(afterKey(row, 'b', 'ArrowLeft', false)?.map((i) => [i.chart, i.x])).toEqual([
+    expect(layoutAfterKey(row, 'b', 'ArrowLeft', false)?.map((i) => [i.chart, i.x])).toEqual([
       ['a', 8],
       ['b', 0],
     ]);
   });
 
   it('should resize a chart and push the others', () => {
-    expect(places('ArrowDown', true)).toEqual([
+    expect(positions('ArrowDown', true)).toEqual([
       [0, 0, 6, 12],
       [0, 12, 6, 5],
     ]);
-    expect(places('ArrowRight', true)?.[0]).toEqual([0, 0, 7, 10]);
+    expect(positions('ArrowRight', true)?.[0]).toEqual([0, 0, 7, 10]);
   });
 });

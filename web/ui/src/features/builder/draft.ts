@@ -15,7 +15,7 @@ export function nameFrom(title: string, fallback: string): string {
 }
 
 /** Returns `name`, with the lowest free numeric suffix if it is taken. */
-export function freeName(name: string, taken: string[]): string {
+export function uniqueName(name: string, taken: string[]): string {
   if (!taken.includes(name)) return name;
   let i = 2;
   while (taken.includes(`${name.slice(0, NAME_MAX - 4)}-${i}`)) i++;
@@ -37,7 +37,7 @@ const overlaps = (a: LayoutItem, b: LayoutItem) =>
   a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 
 /** Returns the first free position in the last row of charts, or else a position below all charts. */
-function placeFor(items: LayoutItem[], chart: ChartSpec): LayoutItem {
+function findPosition(items: LayoutItem[], chart: ChartSpec): LayoutItem {
   const size = sizeOf(chart);
   const bottom = Math.max(0, ...items.map((item) => item.y + item.h));
   const lastRow = Math.max(0, ...items.map((item) => item.y));
@@ -50,24 +50,24 @@ function placeFor(items: LayoutItem[], chart: ChartSpec): LayoutItem {
 
 /** Adds a chart to a tab under a unique name. */
 export function addChart(spec: DashboardSpec, given: ChartSpec, tab: string): DashboardSpec {
-  const name = freeName(
+  const name = uniqueName(
     nameFrom(given.title ?? '', given.type === 'Text' ? 'text' : 'chart'),
     spec.charts.map((c) => c.name),
   );
   const chart = { ...given, name, ...(tab && { tab }) };
   const items = layoutOn(spec, tab);
   const next = { ...spec, charts: [...spec.charts, chart] };
-  return withLayout(next, tab, [...items, placeFor(items, chart)]);
+  return withLayout(next, tab, [...items, findPosition(items, chart)]);
 }
 
 /** Moves a chart to a free position on another tab. */
 export function moveToTab(spec: DashboardSpec, name: string, tab: string): DashboardSpec {
-  const chart = spec.charts.find((one) => one.name === name);
+  const chart = spec.charts.find((item) => item.name === name);
   if (!chart) return spec;
   const items = layoutOn(spec, tab);
-  const charts = spec.charts.map((one) => (one === chart ? { ...chart, tab } : one));
+  const charts = spec.charts.map((item) => (item === chart ? { ...chart, tab } : item));
   const layout = (spec.layout ?? []).filter((item) => item.chart !== name);
-  return withLayout({ ...spec, charts, layout }, tab, [...items, placeFor(items, chart)]);
+  return withLayout({ ...spec, charts, layout }, tab, [...items, findPosition(items, chart)]);
 }
 
 export const changeChart = (spec: DashboardSpec, name: string, chart: ChartSpec): DashboardSpec => ({
@@ -113,8 +113,8 @@ export function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** Removes empty and false properties, so that the YAML contains only explicit settings. */
-function lean<T extends object>(value: T): T {
-  const kept = Object.entries(value).filter(
+function withoutEmpty<T extends object>(value: T): T {
+  const stored = Object.entries(value).filter(
     ([, v]) =>
       v !== undefined &&
       v !== null &&
@@ -123,7 +123,7 @@ function lean<T extends object>(value: T): T {
       !(Array.isArray(v) && v.length === 0) &&
       !(typeof v === 'object' && !Array.isArray(v) && Object.keys(v).length === 0),
   );
-  return Object.fromEntries(kept) as T;
+  return Object.fromEntries(stored) as T;
 }
 
 /** Builds resource metadata from a slug (`name` or `namespace~name`). */
@@ -138,7 +138,11 @@ export function resourceOf(slug: string, spec: DashboardSpec, old?: Dashboard): 
     apiVersion: 'weir.dev/v1alpha1',
     kind: 'Dashboard',
     metadata: metadataOf(slug, old?.metadata.labels),
-    spec: lean({ ...spec, charts: spec.charts.map(lean), filters: spec.filters?.map(lean) }) as DashboardSpec,
+    spec: withoutEmpty({
+      ...spec,
+      charts: spec.charts.map(withoutEmpty),
+      filters: spec.filters?.map(withoutEmpty),
+    }) as DashboardSpec,
   };
 }
 
@@ -154,15 +158,15 @@ interface Titled {
 }
 
 /** Describes the added, changed and removed items, one per line. */
-export function changesOf<T extends Titled>(what: string, before: T[], after: T[]): string[] {
-  const named = (item: Titled) => `${what} “${item.title || item.name}”`;
-  const there = after.flatMap((item) => {
+export function changesOf<T extends Titled>(noun: string, before: T[], after: T[]): string[] {
+  const named = (item: Titled) => `${noun} “${item.title || item.name}”`;
+  const addedOrChanged = after.flatMap((item) => {
     const other = before.find(({ name }) => name === item.name);
     if (!other) return [`${named(item)} was added`];
     return isSame(other, item) ? [] : [`${named(item)} was changed`];
   });
-  const gone = before.filter(({ name }) => !after.some((item) => item.name === name));
-  return [...there, ...gone.map((item) => `${named(item)} was removed`)];
+  const removed = before.filter(({ name }) => !after.some((item) => item.name === name));
+  return [...addedOrChanged, ...removed.map((item) => `${named(item)} was removed`)];
 }
 
 /** Describes the differences between two versions of a dashboard, one per line. */

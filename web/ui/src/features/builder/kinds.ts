@@ -3,7 +3,7 @@ import { typeKind } from '../../ui/format.ts';
 import type { Aggregate } from './question.ts';
 
 /** The columns of a result, classified by their role in a chart. */
-export interface Shape {
+export interface ResultShape {
   /** Dimensions: strings, timestamps, booleans, and numbers that the query groups by. */
   groups: ResultColumn[];
   numbers: ResultColumn[];
@@ -12,7 +12,7 @@ export interface Shape {
 }
 
 /** Classifies columns. `grouped` names the dimensions; by default, all non-numeric columns are dimensions. */
-export function shapeOf(columns: ResultColumn[], grouped?: string[]): Shape {
+export function shapeOf(columns: ResultColumn[], grouped?: string[]): ResultShape {
   const isGroup = (c: ResultColumn) => (grouped ? grouped.includes(c.name) : typeKind(c.type) !== 'number');
   return {
     groups: columns.filter(isGroup),
@@ -26,18 +26,18 @@ const isNumber = (column: ResultColumn | undefined) => typeKind(column?.type ?? 
 const isText = (column: ResultColumn | undefined) => typeKind(column?.type ?? '') === 'text';
 
 /** The chart properties that are determined by the chart kind. */
-export type Look = Pick<ChartSpec, 'type' | 'encoding' | 'horizontal' | 'stacked'>;
+export type ChartAppearance = Pick<ChartSpec, 'type' | 'encoding' | 'horizontal' | 'stacked'>;
 
 /** An entry in the builder's chart type picker. */
-export interface Kind {
+export interface ChartKind {
   name: string;
   type: ChartType;
   /** Distinguishes kinds that share a chart type. */
   is?: Pick<ChartSpec, 'horizontal' | 'stacked'>;
   /** The required columns, as shown to the user when the kind is unavailable. */
-  needs: string;
-  fits: (shape: Shape) => boolean;
-  encode: (shape: Shape) => Encoding;
+  requires: string;
+  fits: (shape: ResultShape) => boolean;
+  encode: (shape: ResultShape) => Encoding;
   /** The aggregates of one column that this kind requires; added to a builder query automatically. */
   measures?: Aggregate[];
 }
@@ -48,26 +48,26 @@ const named = (column: ResultColumn | undefined) => column?.name ?? '';
 const names = (columns: ResultColumn[]) => columns.map(named);
 
 /** Encodes the first group as x, the numbers as y, and an optional second group as the series. */
-const xy = ({ groups, numbers }: Shape): Encoding => {
+const xy = ({ groups, numbers }: ResultShape): Encoding => {
   const [x, series] = groups;
   return series
     ? { x: named(x), y: names(numbers.slice(0, 1)), series: series.name }
     : { x: named(x), y: names(numbers) };
 };
-const grid = ({ groups: [x, y], numbers: [value] }: Shape): Encoding => ({
+const grid = ({ groups: [x, y], numbers: [value] }: ResultShape): Encoding => ({
   x: named(x),
   y: [named(y)],
   value: named(value),
 });
 
 /** Encodes categories sized by a number, with an optional second group as the series. */
-const sized = ({ groups: [x, series], numbers: [value] }: Shape): Encoding => ({
+const sized = ({ groups: [x, series], numbers: [value] }: ResultShape): Encoding => ({
   x: named(x),
   value: named(value),
   ...(series && { series: series.name }),
 });
 
-const slices = (shape: Shape): Encoding => sized({ ...shape, groups: shape.groups.slice(0, 1) });
+const slices = (shape: ResultShape): Encoding => sized({ ...shape, groups: shape.groups.slice(0, 1) });
 
 const LATITUDE = /^(.*_)?lat(itude)?$/i;
 const LONGITUDE = /^(.*_)?(lon|lng|long|longitude)$/i;
@@ -77,7 +77,7 @@ const COUNTRY = /^(.*_)?(country|nation)(_(code|name|iso\d?))?$/i;
 export const isCoordinate = (name: string) => LATITUDE.test(name) || LONGITUDE.test(name);
 
 /** Separates the coordinate columns from the rest; null unless both coordinates are present. */
-function placed({ groups, numbers }: Shape) {
+function splitCoordinates({ groups, numbers }: ResultShape) {
   const all = [...groups, ...numbers].filter(isNumber);
   const lat = all.find((column) => LATITUDE.test(column.name));
   const lon = all.find((column) => LONGITUDE.test(column.name));
@@ -86,8 +86,8 @@ function placed({ groups, numbers }: Shape) {
 }
 
 /** Encodes map points, sized by the first number and labeled by the first group. */
-function points(shape: Shape): Encoding {
-  const at = placed(shape);
+function points(shape: ResultShape): Encoding {
+  const at = splitCoordinates(shape);
   if (!at) return {};
   const [size] = at.numbers;
   const [label] = at.groups;
@@ -99,15 +99,15 @@ function points(shape: Shape): Encoding {
   };
 }
 
-const one = 'one group and a number';
-const oneGroup = ({ groups, numbers }: Shape) => groups.length > 0 && numbers.length > 0;
-const twoGroups = ({ groups, numbers }: Shape) => groups.length > 1 && numbers.length > 0;
+const ONE_GROUP = 'one group and a number';
+const oneGroup = ({ groups, numbers }: ResultShape) => groups.length > 0 && numbers.length > 0;
+const twoGroups = ({ groups, numbers }: ResultShape) => groups.length > 1 && numbers.length > 0;
 
-export const KINDS: Kind[] = [
+export const KINDS: ChartKind[] = [
   {
     name: 'Number',
     type: 'BigNumber',
-    needs: 'a number',
+    requires: 'a number',
     fits: ({ numbers }) => numbers.length > 0,
     encode: ({ groups, numbers }) => ({
       value: named(numbers[0]),
@@ -117,23 +117,23 @@ export const KINDS: Kind[] = [
   {
     name: 'Line',
     type: 'Line',
-    needs: one,
+    requires: ONE_GROUP,
     fits: oneGroup,
     encode: xy,
   },
   {
     name: 'Area',
     type: 'Area',
-    needs: one,
+    requires: ONE_GROUP,
     fits: oneGroup,
     encode: xy,
   },
-  { name: 'Bar', type: 'Bar', needs: one, fits: oneGroup, encode: xy },
+  { name: 'Bar', type: 'Bar', requires: ONE_GROUP, fits: oneGroup, encode: xy },
   {
     name: 'Stacked bar',
     type: 'Bar',
     is: { stacked: true },
-    needs: 'two groups, or one group and two numbers',
+    requires: 'two groups, or one group and two numbers',
     fits: (shape) => twoGroups(shape) || (oneGroup(shape) && shape.numbers.length > 1),
     encode: xy,
   },
@@ -141,23 +141,23 @@ export const KINDS: Kind[] = [
     name: 'Ranking',
     type: 'Bar',
     is: { horizontal: true },
-    needs: one,
+    requires: ONE_GROUP,
     fits: oneGroup,
     encode: xy,
   },
-  { name: 'Pie', type: 'Pie', needs: one, fits: oneGroup, encode: slices },
+  { name: 'Pie', type: 'Pie', requires: ONE_GROUP, fits: oneGroup, encode: slices },
   {
     name: 'Histogram',
     type: 'Histogram',
-    needs: 'a numeric group and a count',
+    requires: 'a numeric group and a count',
     fits: ({ groups, numbers }) => isNumber(groups[0]) && numbers.length > 0,
     encode: ({ groups, numbers }) => ({ x: named(groups[0]), y: [named(numbers[0])] }),
   },
-  { name: 'Heat map', type: 'HeatMap', needs: 'two groups and a number', fits: twoGroups, encode: grid },
+  { name: 'Heat map', type: 'HeatMap', requires: 'two groups and a number', fits: twoGroups, encode: grid },
   {
     name: 'Scatter',
     type: 'Scatter',
-    needs: 'two numbers',
+    requires: 'two numbers',
     fits: ({ numbers }) => numbers.length > 1,
     encode: ({ groups, numbers: [x, y, size] }) => ({
       x: named(x),
@@ -169,7 +169,7 @@ export const KINDS: Kind[] = [
   {
     name: 'Box plot',
     type: 'BoxPlot',
-    needs: 'one group and a numeric column',
+    requires: 'one group and a numeric column',
     fits: ({ groups, numbers }) => groups.length > 0 && numbers.length === BOX.length,
     encode: ({ groups, numbers }) => ({ x: named(groups[0]), y: names(numbers) }),
     measures: BOX,
@@ -177,17 +177,17 @@ export const KINDS: Kind[] = [
   {
     name: 'Calendar',
     type: 'Calendar',
-    needs: 'a date and a number',
+    requires: 'a date and a number',
     fits: (shape) => oneGroup(shape) && shape.groups.some(isTime),
     encode: ({ groups, numbers }) => ({ x: named(groups.find(isTime)), value: named(numbers[0]) }),
   },
-  { name: 'Funnel', type: 'Funnel', needs: one, fits: oneGroup, encode: slices },
-  { name: 'Treemap', type: 'Treemap', needs: one, fits: oneGroup, encode: sized },
-  { name: 'Sankey', type: 'Sankey', needs: 'two groups and a number', fits: twoGroups, encode: grid },
+  { name: 'Funnel', type: 'Funnel', requires: ONE_GROUP, fits: oneGroup, encode: slices },
+  { name: 'Treemap', type: 'Treemap', requires: ONE_GROUP, fits: oneGroup, encode: sized },
+  { name: 'Sankey', type: 'Sankey', requires: 'two groups and a number', fits: twoGroups, encode: grid },
   {
     name: 'Region map',
     type: 'RegionMap',
-    needs: 'country names or codes, and a number',
+    requires: 'country names or codes, and a number',
     fits: ({ groups, numbers }) => groups.some(isText) && numbers.length > 0,
     encode: ({ groups, numbers }) => ({
       x: named(groups.find((column) => COUNTRY.test(column.name)) ?? groups.find(isText)),
@@ -197,22 +197,22 @@ export const KINDS: Kind[] = [
   {
     name: 'Point map',
     type: 'PointMap',
-    needs: 'columns named latitude and longitude',
-    fits: (shape) => placed(shape) !== null,
+    requires: 'columns named latitude and longitude',
+    fits: (shape) => splitCoordinates(shape) !== null,
     encode: points,
   },
   {
     name: 'Pivot table',
     type: 'PivotTable',
-    needs: 'two groups and a number',
+    requires: 'two groups and a number',
     fits: twoGroups,
     encode: (shape) => ({ ...grid(shape), y: names(shape.groups.slice(1)) }),
   },
-  { name: 'Table', type: 'Table', needs: 'a column', fits: () => true, encode: () => ({}) },
+  { name: 'Table', type: 'Table', requires: 'a column', fits: () => true, encode: () => ({}) },
 ];
 
 /** Returns the kind that matches the properties of a chart. */
-export const kindOf = (look: Look): Kind | undefined =>
+export const kindOf = (look: ChartAppearance): ChartKind | undefined =>
   KINDS.find(
     (kind) =>
       kind.type === (look.type === 'TimeSeries' ? 'Line' : look.type) &&
@@ -222,10 +222,10 @@ export const kindOf = (look: Look): Kind | undefined =>
   );
 
 /** Returns the kind that best suits a result. */
-export function suggest(shape: Shape, cycles = false): Kind {
+export function suggestKind(shape: ResultShape, cycles = false): ChartKind {
   const { groups, numbers } = shape;
-  const find = (name: string) => KINDS.find((kind) => kind.name === name) as Kind;
-  if (placed(shape)) return find('Point map');
+  const find = (name: string) => KINDS.find((kind) => kind.name === name) as ChartKind;
+  if (splitCoordinates(shape)) return find('Point map');
   if (numbers.length === 0) return find('Table');
   if (groups.length === 1 && COUNTRY.test(named(groups[0])) && isText(groups[0])) return find('Region map');
   if (groups.length === 0) return find(numbers.length === 1 ? 'Number' : 'Scatter');
@@ -246,7 +246,7 @@ export function unencoded(columns: ResultColumn[], encoding: Encoding): string[]
 }
 
 /** Returns the chart properties that render a result as `kind`. */
-export function lookOf(kind: Kind, shape: Shape): Look {
+export function appearanceOf(kind: ChartKind, shape: ResultShape): ChartAppearance {
   const groups = [...shape.groups];
   // A time column goes on the x axis, even if it is the second group.
   if (!isTime(groups[0]) && groups.length === 2 && isTime(groups[1])) groups.reverse();

@@ -38,45 +38,45 @@ function nextRow(items: LayoutItem[], item: LayoutItem, down: boolean): number {
 }
 
 /** Swaps a chart with its adjacent horizontal neighbor; null if there is no such neighbor. */
-function pastNeighbour(items: LayoutItem[], item: LayoutItem, across: number): LayoutItem[] | null {
+function swapWithNeighbor(items: LayoutItem[], item: LayoutItem, dx: number): LayoutItem[] | null {
   const other = items.find(
-    (one) =>
-      one.y < item.y + item.h &&
-      item.y < one.y + one.h &&
-      (across < 0 ? one.x + one.w === item.x : item.x + item.w === one.x),
+    (other) =>
+      other.y < item.y + item.h &&
+      item.y < other.y + other.h &&
+      (dx < 0 ? other.x + other.w === item.x : item.x + item.w === other.x),
   );
   if (!other) return null;
   const left = Math.min(item.x, other.x);
-  const next = items.map((one) => {
-    if (one === item) return { ...one, x: across < 0 ? left : left + other.w };
-    return one === other ? { ...one, x: across < 0 ? left + item.w : left } : one;
+  const next = items.map((candidate) => {
+    if (candidate === item) return { ...candidate, x: dx < 0 ? left : left + other.w };
+    return candidate === other ? { ...candidate, x: dx < 0 ? left + item.w : left } : candidate;
   });
   return fromGrid(verticalCompactor.compact(toGrid(next), COLUMNS));
 }
 
 /** Returns the layout after Alt+arrow (move) or Shift+Alt+arrow (resize); null for other keys. */
-export function afterKey(
+export function layoutAfterKey(
   items: LayoutItem[],
   chart: string,
   key: string,
   resize: boolean,
 ): LayoutItem[] | null {
-  const item = items.find((one) => one.chart === chart);
-  const across = { ArrowLeft: -1, ArrowRight: 1 }[key] ?? 0;
+  const item = items.find((item) => item.chart === chart);
+  const dx = { ArrowLeft: -1, ArrowRight: 1 }[key] ?? 0;
   const down = { ArrowUp: -1, ArrowDown: 1 }[key] ?? 0;
-  if (!item || (across === 0 && down === 0)) return null;
+  if (!item || (dx === 0 && down === 0)) return null;
   if (resize) {
-    const w = Math.min(Math.max(item.w + across, W_MIN), COLUMNS - item.x);
+    const w = Math.min(Math.max(item.w + dx, W_MIN), COLUMNS - item.x);
     const h = Math.max(item.h + down * H_STEP, H_MIN);
-    const next = toGrid(items.map((one) => (one === item ? { ...item, w, h } : one)));
+    const next = toGrid(items.map((other) => (other === item ? { ...item, w, h } : other)));
     return fromGrid(verticalCompactor.compact(next, COLUMNS));
   }
-  const swapped = across === 0 ? null : pastNeighbour(items, item, across);
+  const swapped = dx === 0 ? null : swapWithNeighbor(items, item, dx);
   if (swapped) return swapped;
-  const layout = toGrid(items).map((one) => ({ ...one }));
-  const moved = layout.find((one) => one.i === chart);
+  const layout = toGrid(items).map((item) => ({ ...item }));
+  const moved = layout.find((item) => item.i === chart);
   if (!moved) return null;
-  const x = Math.min(Math.max(item.x + across, 0), COLUMNS - item.w);
+  const x = Math.min(Math.max(item.x + dx, 0), COLUMNS - item.w);
   const y = down === 0 ? item.y : nextRow(items, item, down > 0);
   const next = moveElement(layout, moved, x, y, true, false, 'vertical', COLUMNS);
   return fromGrid(verticalCompactor.compact(next, COLUMNS));

@@ -1,5 +1,5 @@
 import { typeKind } from '../../ui/format.ts';
-import { quoted } from '../../ui/sql.ts';
+import { quoteIdentifier } from '../../ui/sql.ts';
 
 /** Time grains are calendar periods; cycles repeat every day, week or year. */
 export const GRAINS = ['year', 'quarter', 'month', 'week', 'day', 'hour'] as const;
@@ -40,7 +40,7 @@ const ORDERS = ['groups', 'largest', 'newest'] as const;
 export type Order = (typeof ORDERS)[number];
 
 /** An aggregate query on one table, as the builder edits it without SQL. */
-export interface Question {
+export interface BuilderQuery {
   /** The table name in SQL syntax: `flights` or `sales.orders`. */
   table: string;
   groups: Group[];
@@ -65,7 +65,7 @@ const FUNCTIONS: Record<Aggregate, (column: string) => string> = {
 };
 
 function groupSql({ column, grain, step }: Group): string {
-  const name = quoted(column);
+  const name = quoteIdentifier(column);
   if (step !== undefined) return `floor(${name} / ${step}) * ${step}`;
   switch (grain) {
     case undefined:
@@ -81,10 +81,10 @@ function groupSql({ column, grain, step }: Group): string {
   }
 }
 
-const measureSql = ({ aggregate, column }: Measure) => FUNCTIONS[aggregate](quoted(column ?? ''));
+const measureSql = ({ aggregate, column }: Measure) => FUNCTIONS[aggregate](quoteIdentifier(column ?? ''));
 
 /** Returns the unique column names of the result: groups first, then measures. */
-export function columnNames({ groups, measures }: Question): string[] {
+export function columnNames({ groups, measures }: BuilderQuery): string[] {
   const wanted = [
     ...groups.map(({ column, grain }) => grain?.replaceAll(' ', '_') ?? column),
     ...measures.map(({ aggregate, column }) => (column ? `${aggregate}_${column}` : 'number_of_rows')),
@@ -107,24 +107,27 @@ const totalsJoin = (table: string, category: string, measure: string) =>
   `  ON ${category} IS NOT DISTINCT FROM ${CATEGORY}`;
 
 /** Generates the SQL of a builder query. */
-export function sqlOf(question: Question): string {
-  const { table, groups, measures, order, limit, category } = question;
-  const names = columnNames(question);
+export function sqlOf(query: BuilderQuery): string {
+  const { table, groups, measures, order, limit, category } = query;
+  const names = columnNames(query);
   const terms = [...groups.map(groupSql), ...measures.map(measureSql)];
   const columns = terms.map((term, i) => {
-    const name = quoted(names[i] ?? '');
+    const name = quoteIdentifier(names[i] ?? '');
     return `  ${term === name ? name : `${term} AS ${name}`}`;
   });
   const lines = ['SELECT', columns.join(',\n'), `FROM ${table}`];
-  const places = groups.map((_, i) => i + 1);
+  const positions = groups.map((_, i) => i + 1);
   const lead = (category ?? 0) + 1;
-  const keys = [order === 'newest' ? `${lead} DESC` : lead, ...places.filter((place) => place !== lead)];
+  const keys = [
+    order === 'newest' ? `${lead} DESC` : lead,
+    ...positions.filter((position) => position !== lead),
+  ];
   if (order === 'largest' && measures.length > 0) {
     if (category !== undefined)
       lines.push(totalsJoin(table, terms[category] ?? '', terms[groups.length] ?? ''));
     keys.unshift(category === undefined ? `${groups.length + 1} DESC` : `max(${TOTAL}) DESC`);
   }
-  if (groups.length > 0 && measures.length > 0) lines.push(`GROUP BY ${places.join(', ')}`);
+  if (groups.length > 0 && measures.length > 0) lines.push(`GROUP BY ${positions.join(', ')}`);
   if (groups.length > 0) lines.push(`ORDER BY ${keys.join(', ')}`);
   if (limit !== null) lines.push(`LIMIT ${limit}`);
   return lines.join('\n');
@@ -165,11 +168,11 @@ function readMeasure(term: string): Measure | null {
  * Parses SQL that `sqlOf` generated back into a builder query; returns null for any other SQL. This lets the
  * builder reopen its charts although their YAML contains only plain SQL.
  */
-export function questionOf(sql: string): Question | null {
+export function parseBuilderQuery(sql: string): BuilderQuery | null {
   const text = sql.trim();
   const parts = /^SELECT\n([\s\S]+?)\nFROM (.+)([\s\S]*)$/.exec(text);
   if (!parts) return null;
-  const question: Question = {
+  const query: BuilderQuery = {
     table: parts[2] ?? '',
     groups: [],
     measures: [],
@@ -180,11 +183,11 @@ export function questionOf(sql: string): Question | null {
     const term = line.trim().replace(AS, '');
     const measure = readMeasure(term);
     const group = measure ? null : readGroup(term);
-    if (measure) question.measures.push(measure);
-    else if (group) question.groups.push(group);
+    if (measure) query.measures.push(measure);
+    else if (group) query.groups.push(group);
     else return null;
   }
-  const variants = [question, ...question.groups.map((_, category) => ({ ...question, category }))];
+  const variants = [query, ...query.groups.map((_, category) => ({ ...query, category }))];
   return (
     variants
       .flatMap((variant) => ORDERS.map((order) => ({ ...variant, order })))
@@ -198,23 +201,23 @@ export interface Field {
 }
 
 /** The approximate number of bins for a numeric range. */
-const STEPS = 20;
+const BINS = 20;
 
 /** Returns a group for a column, with a default grain or bin width for its type. */
 export function groupBy(field: Field, range?: { min: number; max: number }): Group {
   const kind = typeKind(field.type);
   if (kind === 'time') return { column: field.name, grain: 'month' };
-  if (kind !== 'number' || !range || range.max - range.min <= STEPS * 2) return { column: field.name };
-  const rough = (range.max - range.min) / STEPS;
+  if (kind !== 'number' || !range || range.max - range.min <= BINS * 2) return { column: field.name };
+  const rough = (range.max - range.min) / BINS;
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = ([1, 2, 5, 10].find((f) => f * power >= rough) ?? 10) * power;
   return { column: field.name, step: Number(step.toPrecision(1)) };
 }
 
 /** Describes a measure for use in a chart title. */
-export function measureWords({ aggregate, column }: Measure): string {
+export function measureLabel({ aggregate, column }: Measure): string {
   const name = (column ?? '').replaceAll('_', ' ');
-  const words: Record<Aggregate, string> = {
+  const labels: Record<Aggregate, string> = {
     count: 'Rows',
     distinct: `Distinct ${name}`,
     sum: `Sum of ${name}`,
@@ -226,19 +229,19 @@ export function measureWords({ aggregate, column }: Measure): string {
     p75: `Third quartile of ${name}`,
     p90: `P90 of ${name}`,
   };
-  return words[aggregate];
+  return labels[aggregate];
 }
 
 /** Generates a chart title for a builder query. */
-export function titleOf({ table, groups, measures }: Question): string {
+export function titleOf({ table, groups, measures }: BuilderQuery): string {
   const counted = table.split('.').at(-1)?.replaceAll('"', '').replaceAll('_', ' ') ?? 'Rows';
   // The five measures of a box plot are named by their common column.
   const [first] = measures;
-  const one = first?.column && measures.length > 2 && measures.every((m) => m.column === first.column);
-  const figures = one
+  const sameColumn = first?.column && measures.length > 2 && measures.every((m) => m.column === first.column);
+  const subjects = sameColumn
     ? [first.column?.replaceAll('_', ' ') ?? '']
-    : measures.map((m) => (m.aggregate === 'count' ? counted : measureWords(m).toLowerCase()));
+    : measures.map((m) => (m.aggregate === 'count' ? counted : measureLabel(m).toLowerCase()));
   const by = groups.map(({ column, grain }) => grain ?? column.replaceAll('_', ' '));
-  const title = `${figures.join(', ') || counted}${by.length > 0 ? ` by ${by.join(' and ')}` : ''}`;
+  const title = `${subjects.join(', ') || counted}${by.length > 0 ? ` by ${by.join(' and ')}` : ''}`;
   return title.charAt(0).toUpperCase() + title.slice(1);
 }

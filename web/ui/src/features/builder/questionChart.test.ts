@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { addChart } from './draft.ts';
-import { KINDS, type Kind } from './kinds.ts';
+import { type ChartKind, KINDS } from './kinds.ts';
 import { compacted } from './moves.ts';
-import type { Question } from './question.ts';
-import { answered, chartQuestion, questionFor } from './questionChart.ts';
+import type { BuilderQuery } from './question.ts';
+import { builderQueryOf, queryForKind, withQuery } from './questionChart.ts';
 
 const fields = ['city', 'item', 'size'].map((name) => ({ name, type: 'VARCHAR' }));
-const question: Question = {
+const query: BuilderQuery = {
   table: 'sales',
   groups: fields.map(({ name }) => ({ column: name })),
   measures: [{ aggregate: 'count' }, { aggregate: 'distinct', column: 'size' }],
@@ -15,9 +15,9 @@ const question: Question = {
   limit: 15,
 };
 const blank: ChartSpec = { name: 'c', type: 'Table' };
-function chosen(name: string, change: Partial<Question> = {}): ChartSpec {
-  const kind = KINDS.find((one) => one.name === name) as Kind;
-  return answered(blank, { ...questionFor(kind, question, fields), ...change }, fields, kind);
+function chosen(name: string, change: Partial<BuilderQuery> = {}): ChartSpec {
+  const kind = KINDS.find((item) => item.name === name) as ChartKind;
+  return withQuery(blank, { ...queryForKind(kind, query, fields), ...change }, fields, kind);
 }
 
 describe('a chart from the builder', () => {
@@ -40,7 +40,7 @@ describe('a chart from the builder', () => {
     const stack = chosen('Stacked', { order: 'largest', limit: 5 });
     expect(stack.limit).toBe(5);
     expect(stack.sql).toMatch(/ORDER BY max\("category total"\) DESC, 1, 2$/);
-    expect(chartQuestion(stack)).toMatchObject({ order: 'largest', limit: 5, category: 0 });
+    expect(builderQueryOf(stack)).toMatchObject({ order: 'largest', limit: 5, category: 0 });
   });
 });
 

@@ -1,35 +1,43 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { limitsCategories } from '../charts/plan.ts';
-import { KINDS, type Kind, lookOf, type Shape, shapeOf, suggest, unencoded } from './kinds.ts';
-import { CYCLES, columnNames, type Question, questionOf, sqlOf, titleOf } from './question.ts';
+import {
+  appearanceOf,
+  type ChartKind,
+  KINDS,
+  type ResultShape,
+  shapeOf,
+  suggestKind,
+  unencoded,
+} from './kinds.ts';
+import { type BuilderQuery, CYCLES, columnNames, parseBuilderQuery, sqlOf, titleOf } from './question.ts';
 import { columnsOf, type KnownField, LIMIT, numbersOf } from './start.ts';
 
 /** The default row limit of a treemap with two groups. */
-const PAIRS = 100;
+const TREEMAP_LIMIT = 100;
 /** A box plot has five measures. Switching to another kind retains only the median. */
-const BOX_FIGURES = 5;
+const BOX_MEASURES = 5;
 /** Types that render each row separately, whatever its groups. */
 const ROW_TYPES: ChartSpec['type'][] = ['Table', 'Scatter', 'PointMap'];
 
-export const questionShape = (question: Question, fields: KnownField[]) =>
-  shapeOf(columnsOf(question, fields), columnNames(question).slice(0, question.groups.length));
+export const queryShape = (query: BuilderQuery, fields: KnownField[]) =>
+  shapeOf(columnsOf(query, fields), columnNames(query).slice(0, query.groups.length));
 
 /** Returns the builder query of a chart, with the SQL's limit or else the chart's; null for custom SQL. */
-export function chartQuestion(chart: ChartSpec): Question | null {
-  const question = questionOf(chart.sql ?? '');
-  return question && { ...question, limit: question.limit ?? chart.limit ?? null };
+export function builderQueryOf(chart: ChartSpec): BuilderQuery | null {
+  const query = parseBuilderQuery(chart.sql ?? '');
+  return query && { ...query, limit: query.limit ?? chart.limit ?? null };
 }
 
 /** Returns the groups that a kind cannot encode. Each would put several rows on one mark. */
-const surplusGroups = (kind: Kind, shape: Shape) =>
-  ROW_TYPES.includes(kind.type) ? [] : unencoded(shape.groups, lookOf(kind, shape).encoding ?? {});
+const surplusGroups = (kind: ChartKind, shape: ResultShape) =>
+  ROW_TYPES.includes(kind.type) ? [] : unencoded(shape.groups, appearanceOf(kind, shape).encoding ?? {});
 
-const isCycle = (question: Question) =>
-  question.groups.some((group) => (CYCLES as readonly string[]).includes(group.grain ?? ''));
+const isCycle = (query: BuilderQuery) =>
+  query.groups.some((group) => (CYCLES as readonly string[]).includes(group.grain ?? ''));
 
-function kindFor(question: Question, shape: Shape, chosen: Kind | null): Kind {
-  const candidates = [...(chosen?.fits(shape) ? [chosen] : []), suggest(shape, isCycle(question))];
-  const table = KINDS.find((kind) => kind.type === 'Table') as Kind;
+function kindFor(query: BuilderQuery, shape: ResultShape, chosen: ChartKind | null): ChartKind {
+  const candidates = [...(chosen?.fits(shape) ? [chosen] : []), suggestKind(shape, isCycle(query))];
+  const table = KINDS.find((kind) => kind.type === 'Table') as ChartKind;
   return candidates.find((kind) => surplusGroups(kind, shape).length === 0) ?? table;
 }
 
@@ -37,55 +45,57 @@ function kindFor(question: Question, shape: Shape, chosen: Kind | null): Kind {
  * Applies a builder query to a chart, rendered as `chosen` if that kind fits the columns. The limit belongs
  * to the chart, not to the SQL: the chart needs the remaining rows for shares, Other and "first 10 of 29".
  */
-export function answered(
+export function withQuery(
   chart: ChartSpec,
-  question: Question,
+  query: BuilderQuery,
   fields: KnownField[],
-  chosen: Kind | null,
+  chosen: ChartKind | null,
 ): ChartSpec {
-  const before = questionOf(chart.sql ?? '');
-  const shape = questionShape(question, fields);
-  const look = lookOf(kindFor(question, shape, chosen), shape);
-  const { category: _category, limit, ...plain } = question;
-  const category = columnNames(question).indexOf(look.encoding?.x ?? '');
-  const whole = question.groups.length > 1 && limitsCategories(look.type);
+  const before = parseBuilderQuery(chart.sql ?? '');
+  const shape = queryShape(query, fields);
+  const appearance = appearanceOf(kindFor(query, shape, chosen), shape);
+  const { category: _category, limit, ...plain } = query;
+  const category = columnNames(query).indexOf(appearance.encoding?.x ?? '');
+  const whole = query.groups.length > 1 && limitsCategories(appearance.type);
   // Preserve a title that the user wrote.
-  const own = chart.title && !(before && chart.title === titleOf(before));
+  const hasCustomTitle = chart.title && !(before && chart.title === titleOf(before));
   const { query: _query, limit: _limit, ...rest } = chart;
   return {
     ...rest,
-    ...look,
-    ...(limit !== null && question.groups.length > 0 && { limit }),
+    ...appearance,
+    ...(limit !== null && query.groups.length > 0 && { limit }),
     sql: sqlOf({ ...plain, limit: null, ...(whole && { category }) }),
-    title: own ? (chart.title ?? '') : titleOf(question),
+    title: hasCustomTitle ? (chart.title ?? '') : titleOf(query),
   };
 }
 
 /** Returns the column that a box plot summarizes; undefined if the table has no numeric column. */
-export const measured = (question: Question, fields: KnownField[]) =>
-  question.measures.find((measure) => measure.column)?.column ?? numbersOf(fields)[0]?.name;
+export const measuredColumn = (query: BuilderQuery, fields: KnownField[]) =>
+  query.measures.find((measure) => measure.column)?.column ?? numbersOf(fields)[0]?.name;
 
 /** Removes the groups that a kind cannot encode, so that the query aggregates over them. */
-function regrouped(kind: Kind, question: Question, fields: KnownField[]): Question {
-  const surplus = surplusGroups(kind, questionShape(question, fields));
-  const names = columnNames(question);
-  const groups = question.groups.filter((_, i) => !surplus.includes(names[i] ?? ''));
+function regrouped(kind: ChartKind, query: BuilderQuery, fields: KnownField[]): BuilderQuery {
+  const surplus = surplusGroups(kind, queryShape(query, fields));
+  const names = columnNames(query);
+  const groups = query.groups.filter((_, i) => !surplus.includes(names[i] ?? ''));
   const byDay = kind.type === 'Calendar';
-  return { ...question, groups: byDay ? groups.map(({ column }) => ({ column, grain: 'day' })) : groups };
+  return { ...query, groups: byDay ? groups.map(({ column }) => ({ column, grain: 'day' })) : groups };
 }
 
 /** Adapts the groups, order and measures of a builder query to a chart kind. */
-export function questionFor(kind: Kind, given: Question, fields: KnownField[]): Question {
-  const column = kind.measures && measured(given, fields);
+export function queryForKind(kind: ChartKind, original: BuilderQuery, fields: KnownField[]): BuilderQuery {
+  const column = kind.measures && measuredColumn(original, fields);
   const left =
-    given.measures.length === BOX_FIGURES && !kind.measures ? given.measures.slice(2, 3) : given.measures;
+    original.measures.length === BOX_MEASURES && !kind.measures
+      ? original.measures.slice(2, 3)
+      : original.measures;
   const measures = column ? (kind.measures ?? []).map((aggregate) => ({ aggregate, column })) : left;
-  const question = regrouped(kind, { ...given, measures }, fields);
-  if (kind.type === 'BigNumber') return { ...question, order: 'newest', limit: null };
-  if (kind.type === 'Pie') return { ...question, order: 'largest', limit: null };
+  const query = regrouped(kind, { ...original, measures }, fields);
+  if (kind.type === 'BigNumber') return { ...query, order: 'newest', limit: null };
+  if (kind.type === 'Pie') return { ...query, order: 'largest', limit: null };
   if (kind.is?.horizontal || kind.type === 'Funnel' || kind.type === 'Treemap') {
-    const pairs = kind.type === 'Treemap' && question.groups.length > 1;
-    return { ...question, order: 'largest', limit: question.limit ?? (pairs ? PAIRS : LIMIT) };
+    const pairs = kind.type === 'Treemap' && query.groups.length > 1;
+    return { ...query, order: 'largest', limit: query.limit ?? (pairs ? TREEMAP_LIMIT : LIMIT) };
   }
-  return { ...question, order: 'groups', limit: kind.measures ? 2 * LIMIT : null };
+  return { ...query, order: 'groups', limit: kind.measures ? 2 * LIMIT : null };
 }

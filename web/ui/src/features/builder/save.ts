@@ -4,46 +4,46 @@ import { listDashboards, loadDashboard, saveDashboard } from '../../api/index.ts
 import type { ChartSpec, DashboardAnswer, DashboardSpec } from '../../api/types.ts';
 import { dashboardKey } from '../dashboards/ahead.ts';
 import { tabOf } from '../dashboards/layout.ts';
-import { addChart, emptySpec, freeName, nameFrom, resourceOf } from './draft.ts';
+import { addChart, emptySpec, nameFrom, resourceOf, uniqueName } from './draft.ts';
 
-const TRIES_MAX = 20;
+const ATTEMPTS_MAX = 20;
 /** The Warehouse name in standalone mode. In a cluster, the name is read from an existing dashboard. */
 const WAREHOUSE = 'local';
 
 const isTaken = (error: unknown) => error instanceof WeirError && error.code === 'COMMIT_CONFLICT';
 
 /** Creates a resource under `name`, with a numeric suffix if the name is taken. */
-export async function storeNew<T>(
+export async function createUnique<T>(
   name: string,
   taken: string[],
   store: (slug: string) => Promise<T>,
 ): Promise<T> {
   const tried = [...taken];
   for (let i = 0; ; i++) {
-    const slug = freeName(name, tried);
+    const slug = uniqueName(name, tried);
     try {
       return await store(slug);
     } catch (error) {
       // On a conflict, another user took the name first: try the next suffix.
-      if (!isTaken(error) || i >= TRIES_MAX) throw error;
+      if (!isTaken(error) || i >= ATTEMPTS_MAX) throw error;
       tried.push(slug);
     }
   }
 }
 
 /** Creates a dashboard under a name derived from its title. */
-export async function saveNew(spec: DashboardSpec): Promise<DashboardAnswer> {
+export async function createDashboard(spec: DashboardSpec): Promise<DashboardAnswer> {
   const taken = (await listDashboards()).map((dashboard) => dashboard.slug);
-  return storeNew(nameFrom(spec.title, 'dashboard'), taken, (slug) =>
+  return createUnique(nameFrom(spec.title, 'dashboard'), taken, (slug) =>
     saveDashboard(slug, resourceOf(slug, spec), 0),
   );
 }
 
 /** Updates the query cache after a save. Chart data is cached by chart name, and the SQL may have changed. */
-export function tellStored(client: QueryClient, answer: DashboardAnswer) {
-  client.removeQueries({ queryKey: ['chart', answer.slug] });
-  client.removeQueries({ queryKey: ['filter-options', answer.slug] });
-  client.setQueryData(dashboardKey(answer.slug), answer);
+export function cacheSavedDashboard(client: QueryClient, response: DashboardAnswer) {
+  client.removeQueries({ queryKey: ['chart', response.slug] });
+  client.removeQueries({ queryKey: ['filter-options', response.slug] });
+  client.setQueryData(dashboardKey(response.slug), response);
   void client.invalidateQueries({ queryKey: ['dashboards'] });
   void client.invalidateQueries({ queryKey: ['home'] });
 }
@@ -58,7 +58,7 @@ export async function warehouseName(): Promise<string> {
 export function useAddToDashboard() {
   const client = useQueryClient();
   return async (chart: ChartSpec, target: { slug: string } | { title: string }): Promise<string> => {
-    let answer: DashboardAnswer;
+    let response: DashboardAnswer;
     if ('slug' in target) {
       const old = await loadDashboard(target.slug);
       if (old.editable === false)
@@ -69,25 +69,29 @@ export function useAddToDashboard() {
         });
       const { spec } = old.resource;
       const next = addChart(spec, chart, tabOf(spec, undefined));
-      answer = await saveDashboard(old.slug, resourceOf(old.slug, next, old.resource), old.version);
+      response = await saveDashboard(old.slug, resourceOf(old.slug, next, old.resource), old.version);
     } else {
       const spec = { ...emptySpec(await warehouseName()), title: target.title };
-      answer = await saveNew(addChart(spec, chart, ''));
+      response = await createDashboard(addChart(spec, chart, ''));
     }
-    tellStored(client, answer);
-    return answer.slug;
+    cacheSavedDashboard(client, response);
+    return response.slug;
   };
 }
 
 export const useDashboards = () => useQuery({ queryKey: ['dashboards'], queryFn: listDashboards });
 
 /** Imports a dashboard from YAML and returns its slug. Replaces an existing dashboard only if `overwrite`. */
-export async function storeFile(client: QueryClient, text: string, over: boolean): Promise<string> {
+export async function importDashboard(
+  client: QueryClient,
+  text: string,
+  overwrite: boolean,
+): Promise<string> {
   const { fromYaml } = await import('./yaml.ts');
   const { metadata, spec } = fromYaml(text);
   const namespace = metadata.namespace ?? 'default';
   const slug = namespace === 'default' ? metadata.name : `${namespace}~${metadata.name}`;
-  const answer = await saveDashboard(slug, resourceOf(slug, spec), over ? undefined : 0);
-  tellStored(client, answer);
-  return answer.slug;
+  const response = await saveDashboard(slug, resourceOf(slug, spec), overwrite ? undefined : 0);
+  cacheSavedDashboard(client, response);
+  return response.slug;
 }

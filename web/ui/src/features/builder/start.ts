@@ -1,8 +1,8 @@
 import type { Catalog, ResultColumn, TableInfo } from '../../api/types.ts';
 import { isIdentifier, toTime, typeKind } from '../../ui/format.ts';
-import { quoted, tableName } from '../../ui/sql.ts';
+import { quoteIdentifier, tableName } from '../../ui/sql.ts';
 import { isCoordinate } from './kinds.ts';
-import { columnNames, type Field, type Grain, type Group, groupBy, type Question } from './question.ts';
+import { type BuilderQuery, columnNames, type Field, type Grain, type Group, groupBy } from './question.ts';
 
 const DAY = 86_400_000;
 /** The default grain by time span in days, chosen to give a chart about a hundred points. */
@@ -35,11 +35,11 @@ export function groupFor(field: KnownField): Group {
 }
 
 /** Returns the default query for a table: the row count over time, or else by category. */
-export function firstQuestion(table: string, fields: KnownField[]): Question {
+export function defaultQuery(table: string, fields: KnownField[]): BuilderQuery {
   const free = fields.filter((field) => !field.key);
   const time = free.find((field) => typeKind(field.type) === 'time');
-  const word = free.find((field) => ['text', 'boolean'].includes(typeKind(field.type)));
-  const field = time ?? word;
+  const category = free.find((field) => ['text', 'boolean'].includes(typeKind(field.type)));
+  const field = time ?? category;
   return {
     table,
     groups: field ? [groupFor(field)] : [],
@@ -89,19 +89,20 @@ function groupType({ grain, step }: Group, field: Field | undefined): string {
 }
 
 /** Predicts the result columns of a builder query without running it. */
-export function columnsOf(question: Question, fields: Field[]): ResultColumn[] {
-  const names = columnNames(question);
+export function columnsOf(query: BuilderQuery, fields: Field[]): ResultColumn[] {
+  const names = columnNames(query);
   const types = [
-    ...question.groups.map((group) =>
+    ...query.groups.map((group) =>
       groupType(
         group,
         fields.find((field) => field.name === group.column),
       ),
     ),
-    ...question.measures.map(() => 'DOUBLE'),
+    ...query.measures.map(() => 'DOUBLE'),
   ];
   return names.map((name, i) => ({ name, type: types[i] ?? '', nullable: true }));
 }
 
 /** Returns the initial text of a custom SQL query. */
-export const firstSql = (table: string) => `SELECT *\nFROM ${table || quoted('table')}\nLIMIT 1000`;
+export const defaultSql = (table: string) =>
+  `SELECT *\nFROM ${table || quoteIdentifier('table')}\nLIMIT 1000`;

@@ -1,13 +1,13 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useDeferredValue, useEffect, useState } from 'react';
 import { loadCatalog, loadTable } from '../../api/index.ts';
-import { type Answer, countRows, runStatement } from '../../api/run.ts';
+import { countRows, runStatement, type StatementResult } from '../../api/run.ts';
 import type { ChartSpec, ResultColumn } from '../../api/types.ts';
 import { type ResultData, rowsToRender } from '../charts/data.ts';
-import { type Kind, kindOf, lookOf, shapeOf, suggest } from './kinds.ts';
-import { type Question, questionOf } from './question.ts';
-import { answered, chartQuestion, measured, questionFor, questionShape } from './questionChart.ts';
-import { firstQuestion, type KnownField, tablesOf } from './start.ts';
+import { appearanceOf, type ChartKind, kindOf, shapeOf, suggestKind } from './kinds.ts';
+import { type BuilderQuery, parseBuilderQuery } from './question.ts';
+import { builderQueryOf, measuredColumn, queryForKind, queryShape, withQuery } from './questionChart.ts';
+import { defaultQuery, type KnownField, tablesOf } from './start.ts';
 
 /** Debounce delay for typed SQL. Changes made with the builder's controls run immediately. */
 const TYPING_MILLIS = 500;
@@ -15,13 +15,13 @@ const TYPING_MILLIS = 500;
 /** Runs a chart's SQL whenever it changes. The previous rows remain until the new rows arrive. */
 export function useRows(sql: string, namespace: string | undefined, chart: ChartSpec) {
   const rowsMax = rowsToRender(chart);
-  return useQuery<Answer & ResultData>({
+  return useQuery<StatementResult & ResultData>({
     queryKey: ['rows', namespace, sql, rowsMax],
     queryFn: async ({ signal }) => {
       const request = { sql, rowsMax, ...(namespace && { namespace }) };
-      const answer = await runStatement(request, signal);
-      const { truncated } = answer.status.stats;
-      return { ...answer, truncated, totalRows: truncated ? await countRows(request, signal) : null };
+      const response = await runStatement(request, signal);
+      const { truncated } = response.status.stats;
+      return { ...response, truncated, totalRows: truncated ? await countRows(request, signal) : null };
     },
     enabled: sql.trim() !== '',
     placeholderData: (old) => old,
@@ -30,13 +30,13 @@ export function useRows(sql: string, namespace: string | undefined, chart: Chart
   });
 }
 
-function useSettled(text: string, millis: number): string {
-  const [settled, setSettled] = useState(text);
+function useDebounced(text: string, millis: number): string {
+  const [debounced, setDebounced] = useState(text);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), millis);
+    const timer = setTimeout(() => setDebounced(text), millis);
     return () => clearTimeout(timer);
   }, [text, millis]);
-  return settled;
+  return debounced;
 }
 
 /** Returns all tables and the columns of `table`, with value bounds once these have loaded. */
@@ -56,38 +56,38 @@ export function useFields(table: string | undefined) {
 /** The state of the chart builder. It edits a builder query if the SQL can be parsed as one, else the SQL. */
 export function useBuilder(initial: ChartSpec, namespace: string | undefined, isNew: boolean) {
   const [chart, setChart] = useState(initial);
-  const [chosen, setChosen] = useState<Kind | null>(() => (isNew ? null : (kindOf(initial) ?? null)));
+  const [chosen, setChosen] = useState<ChartKind | null>(() => (isNew ? null : (kindOf(initial) ?? null)));
   const sql = chart.sql ?? '';
-  const [byHand, setByHand] = useState(() => sql !== '' && questionOf(sql) === null);
-  const question = byHand ? null : chartQuestion(chart);
-  const { tables, fields, error } = useFields(question?.table);
-  const settled = useSettled(sql, byHand ? TYPING_MILLIS : 0);
+  const [isCustomSql, setCustomSql] = useState(() => sql !== '' && parseBuilderQuery(sql) === null);
+  const query = isCustomSql ? null : builderQueryOf(chart);
+  const { tables, fields, error } = useFields(query?.table);
+  const debounced = useDebounced(sql, isCustomSql ? TYPING_MILLIS : 0);
   const client = useQueryClient();
-  const rows = useRows(useDeferredValue(settled), namespace, chart);
+  const rows = useRows(useDeferredValue(debounced), namespace, chart);
   const columns: ResultColumn[] = rows.data?.columns ?? [];
-  const shape = question ? questionShape(question, fields) : shapeOf(columns);
+  const shape = query ? queryShape(query, fields) : shapeOf(columns);
 
-  const ask = (next: Question, kind: Kind | null = chosen) =>
-    setChart((old) => answered(old, next, fields, kind));
+  const setQuery = (next: BuilderQuery, kind: ChartKind | null = chosen) =>
+    setChart((old) => withQuery(old, next, fields, kind));
   const change = (part: Partial<ChartSpec>) => setChart((old) => ({ ...old, ...part }));
 
   // For custom SQL, derive the encoding from the result: initially, and when an encoded column disappears.
-  const drawn = JSON.stringify(chart.encoding ?? {});
+  const encodingJson = JSON.stringify(chart.encoding ?? {});
   useEffect(() => {
-    if (!byHand || rows.isPlaceholderData || columns.length === 0) return;
-    const { x, y = [], value, values = [] } = JSON.parse(drawn) as NonNullable<ChartSpec['encoding']>;
+    if (!isCustomSql || rows.isPlaceholderData || columns.length === 0) return;
+    const { x, y = [], value, values = [] } = JSON.parse(encodingJson) as NonNullable<ChartSpec['encoding']>;
     const used = [x, ...y, value, ...values].filter((name): name is string => !!name);
-    const there = used.every((name) => columns.some((column) => column.name === name));
-    if (there && (used.length > 0 || chosen)) return;
+    const allPresent = used.every((name) => columns.some((column) => column.name === name));
+    if (allPresent && (used.length > 0 || chosen)) return;
     const now = shapeOf(columns);
-    setChart((old) => ({ ...old, ...lookOf(chosen?.fits(now) ? chosen : suggest(now), now) }));
-  }, [byHand, rows.isPlaceholderData, columns, drawn, chosen]);
+    setChart((old) => ({ ...old, ...appearanceOf(chosen?.fits(now) ? chosen : suggestKind(now), now) }));
+  }, [isCustomSql, rows.isPlaceholderData, columns, encodingJson, chosen]);
 
   return {
     chart,
     change,
-    question,
-    ask,
+    question: query,
+    ask: setQuery,
     shape,
     rows,
     tables,
@@ -95,16 +95,13 @@ export function useBuilder(initial: ChartSpec, namespace: string | undefined, is
     error,
     kind: kindOf(chart),
     /** Whether the result fits a kind, or the builder query can be adapted to fit it. */
-    can: (kind: Kind) =>
+    isAvailable: (kind: ChartKind) =>
       kind.fits(shape) ||
-      (!!kind.measures &&
-        !!question &&
-        question.groups.length > 0 &&
-        measured(question, fields) !== undefined),
-    choose: (kind: Kind) => {
+      (!!kind.measures && !!query && query.groups.length > 0 && measuredColumn(query, fields) !== undefined),
+    choose: (kind: ChartKind) => {
       setChosen(kind);
-      if (question) ask(questionFor(kind, question, fields), kind);
-      else change(lookOf(kind, shape));
+      if (query) setQuery(queryForKind(kind, query, fields), kind);
+      else change(appearanceOf(kind, shape));
     },
     /** Starts over with the default chart of a table. */
     chooseTable: async (table: string) => {
@@ -119,14 +116,14 @@ export function useBuilder(initial: ChartSpec, namespace: string | undefined, is
         .then((found) => found.columns)
         .catch(() => choice.fields);
       setChosen(null);
-      setByHand(false);
-      setChart((old) => answered(old, firstQuestion(table, fresh), fresh, null));
+      setCustomSql(false);
+      setChart((old) => withQuery(old, defaultQuery(table, fresh), fresh, null));
     },
     writeSql: (text: string) => {
-      setByHand(true);
+      setCustomSql(true);
       change({ sql: text });
     },
-    byHand,
+    byHand: isCustomSql,
   };
 }
 

@@ -6,7 +6,7 @@ import { compacted } from './moves.ts';
 const STEPS_MAX = 100;
 const KEY = 'weir.draft';
 
-interface Kept {
+interface StoredDraft {
   spec: DashboardSpec;
   /** The saved version that the draft is based on; 0 for a new dashboard. */
   version: number;
@@ -14,19 +14,19 @@ interface Kept {
 }
 
 /** Drafts are stored per user and dashboard, so that users who share a browser do not see each other's. */
-const keyOf = (person: string, slug: string) => `${KEY}.${person}.${slug}`;
+const keyOf = (user: string, slug: string) => `${KEY}.${user}.${slug}`;
 
-function read(key: string): Kept | null {
+function read(key: string): StoredDraft | null {
   try {
-    const kept = JSON.parse(localStorage.getItem(key) ?? 'null') as Kept | null;
-    return kept && Array.isArray(kept.spec?.charts) ? kept : null;
+    const stored = JSON.parse(localStorage.getItem(key) ?? 'null') as StoredDraft | null;
+    return stored && Array.isArray(stored.spec?.charts) ? stored : null;
   } catch {
     return null;
   }
 }
 
-interface DraftOf {
-  person: string;
+interface DraftOptions {
+  user: string;
   /** Empty for a new dashboard. */
   slug: string;
   spec: DashboardSpec;
@@ -37,8 +37,8 @@ interface DraftOf {
  * The draft of a dashboard, with undo and redo. Unsaved changes are stored in localStorage, so they survive a
  * closed tab or an expired session.
  */
-export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
-  const key = keyOf(person, slug);
+export function useDashboardDraft({ user, slug, spec: stored, version }: DraftOptions) {
+  const key = keyOf(user, slug);
   const [found] = useState(() => read(key));
   const [steps, setSteps] = useState({
     past: [] as DashboardSpec[],
@@ -92,8 +92,8 @@ export function useDraft({ person, slug, spec: stored, version }: DraftOf) {
       setBase(other);
       if (!keep) setSteps({ past: [], now: other.spec, next: [] });
     },
-    forget: () => localStorage.removeItem(key),
+    discard: () => localStorage.removeItem(key),
   };
 }
 
-export type Draft = ReturnType<typeof useDraft>;
+export type DashboardDraft = ReturnType<typeof useDashboardDraft>;

@@ -2,7 +2,7 @@ import { parseDocument, stringify } from 'yaml';
 import type { Dashboard, Notebook } from '../../api/types.ts';
 
 export type Resource = Dashboard | Notebook;
-const PARTS = { Dashboard: 'charts', Notebook: 'cells' };
+const LIST_FIELDS = { Dashboard: 'charts', Notebook: 'cells' };
 
 /**
  * Serializes a resource for `./weir apply` and kubectl. Uses YAML 1.1 so that the key `y` is quoted: kubectl
@@ -30,7 +30,7 @@ export function fromYaml<R extends Resource = Dashboard>(text: string, kind: R['
   if (first) throw new Error(first.message.split('\n')[0]);
   const value = document.toJS() as { kind?: string; metadata?: { name?: string }; spec?: object } | null;
   if (value?.kind !== kind) throw new Error(`The YAML is not a ${kind}: check its “kind” field.`);
-  const part = PARTS[kind];
+  const part = LIST_FIELDS[kind];
   if (!Array.isArray((value.spec as Record<string, unknown>)?.[part]) || !value.metadata?.name) {
     throw new Error(`A ${kind} requires “metadata.name” and “spec.${part}”.`);
   }

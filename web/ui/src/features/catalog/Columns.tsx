@@ -1,7 +1,7 @@
 import type { TableInfo } from '../../api/types.ts';
 import { bytes, exact, formatCell, typeKind } from '../../ui/format.ts';
 import { Key } from '../../ui/icons.ts';
-import { Described } from './Described.tsx';
+import { Description } from './Described.tsx';
 
 /** Formats a column bound. Timestamps are abbreviated; the Files tab shows exact values. */
 const bound = (text: string, type: string) =>
@@ -44,11 +44,11 @@ export function Columns({ info }: { info: TableInfo }) {
           {info.columns.map((c) => (
             <tr key={c.id}>
               <td>
-                <Described info={info} column={c}>
+                <Description info={info} column={c}>
                   <b className="mono">{c.name}</b>
                   {c.key && <Key size={12} className="mut" aria-label="primary key" />}
                   {!c.nullable && !c.key && <span className="mut xs">not null</span>}
-                </Described>
+                </Description>
               </td>
               <td className="mono t2">{c.type}</td>
               {table && (

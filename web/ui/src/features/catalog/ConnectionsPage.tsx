@@ -5,13 +5,13 @@ import { WeirError } from '../../api/client.ts';
 import { runStatement } from '../../api/run.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { quoted } from '../../ui/sql.ts';
+import { quoteIdentifier } from '../../ui/sql.ts';
 import './catalog.css';
 
 const KEY = ['connections'];
 
 /** Above this count, connections are tested only on request, because each test connects to a database. */
-const TESTED_AT_ONCE_MAX = 20;
+const AUTO_TEST_MAX = 20;
 
 /** Lists the connections to external databases and tests whether each is reachable. */
 export function ConnectionsPage() {
@@ -66,7 +66,7 @@ export function ConnectionsPage() {
                       </span>
                       {secret && <span className="t2">secret {secret}</span>}
                     </td>
-                    <TestCells name={name} ahead={rows.length <= TESTED_AT_ONCE_MAX} />
+                    <TestCells name={name} autoTest={rows.length <= AUTO_TEST_MAX} />
                   </tr>
                 ))}
               </tbody>
@@ -79,14 +79,14 @@ export function ConnectionsPage() {
 }
 
 /** Shows the latest test result of a connection, and a button that tests it again. */
-function TestCells({ name, ahead }: { name: string; ahead: boolean }) {
+function TestCells({ name, autoTest }: { name: string; autoTest: boolean }) {
   const test = useQuery({
     queryKey: [...KEY, name],
     queryFn: async ({ signal }) => {
-      const { rows } = await runStatement({ sql: `TEST CONNECTION ${quoted(name)}` }, signal);
+      const { rows } = await runStatement({ sql: `TEST CONNECTION ${quoteIdentifier(name)}` }, signal);
       return `${rows[0]?.[0]}, tables: ${rows[0]?.[1]}`;
     },
-    enabled: ahead,
+    enabled: autoTest,
     retry: false,
   });
   const hint = test.error instanceof WeirError ? test.error.hint : undefined;

@@ -1,9 +1,9 @@
 import { type ReactNode, useRef, useState } from 'react';
 import type { TableColumnInfo, TableInfo } from '../../api/types.ts';
 import { Pencil } from '../../ui/icons.ts';
-import { DescriptionForm, type Remark } from './DescriptionForm.tsx';
+import { DescriptionForm, type MetadataField } from './DescriptionForm.tsx';
 
-interface DescribedProps {
+interface DescriptionProps {
   info: TableInfo;
   /** The column to describe; undefined for the table itself. */
   column?: TableColumnInfo;
@@ -12,20 +12,20 @@ interface DescribedProps {
 }
 
 /** Shows the description, owner and tags of a table or column. Users who may change the table edit them in place. */
-export function Described({ info, column, children }: DescribedProps) {
-  const [editing, setEditing] = useState<Remark | null>(null);
+export function Description({ info, column, children }: DescriptionProps) {
+  const [editing, setEditing] = useState<MetadataField | null>(null);
   const edited = useRef(false);
   const { doc, tags } = column ?? info;
   const owner = column ? null : info.owner;
   const editable = info.editable && !(column && info.kind === 'VIEW');
   /** Renders a value that is edited on click. Keyboard users use the edit button instead. */
-  const said = (remark: Remark, className: string, text: string) => (
+  const editableText = (field: MetadataField, className: string, text: string) => (
     // biome-ignore lint/a11y/noStaticElementInteractions: the edit button is the accessible equivalent.
     // biome-ignore lint/a11y/useKeyWithClickEvents: the edit button is the accessible equivalent.
     <span
       key={text}
       className={`${className} ${editable ? 'editable' : ''}`}
-      onClick={() => editable && window.getSelection()?.isCollapsed !== false && setEditing(remark)}
+      onClick={() => editable && window.getSelection()?.isCollapsed !== false && setEditing(field)}
     >
       {text}
     </span>
@@ -67,8 +67,8 @@ export function Described({ info, column, children }: DescribedProps) {
   );
   const labels = (
     <>
-      {owner && said('owner', 't2', `Owner: ${owner}`)}
-      {tags.map((tag) => said('tags', 'tag', tag))}
+      {owner && editableText('owner', 't2', `Owner: ${owner}`)}
+      {tags.map((tag) => editableText('tags', 'tag', tag))}
     </>
   );
   if (column) {
@@ -79,7 +79,7 @@ export function Described({ info, column, children }: DescribedProps) {
           {labels}
           {button}
         </span>
-        {doc && said('doc', 'column-doc', doc)}
+        {doc && editableText('doc', 'column-doc', doc)}
       </>
     );
   }
@@ -88,7 +88,7 @@ export function Described({ info, column, children }: DescribedProps) {
   return (
     <div className="description">
       <div className="row">
-        {doc && said('doc', 'table-doc', doc)}
+        {doc && editableText('doc', 'table-doc', doc)}
         {!labelled && button}
       </div>
       {labelled && (

@@ -6,13 +6,13 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { DropDialog } from './DropDialog.tsx';
 
 /** The editable metadata fields; also the names of the form controls. */
-export type Remark = 'doc' | 'owner' | 'tags';
+export type MetadataField = 'doc' | 'owner' | 'tags';
 
 interface DescriptionFormProps {
   info: TableInfo;
   column: TableColumnInfo | undefined;
   /** The field that receives the initial focus. */
-  first: Remark;
+  first: MetadataField;
   onClose: () => void;
 }
 
@@ -40,12 +40,16 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
   const [dropping, setDropping] = useState(false);
   const saving = useMutation({
     mutationFn: async () => {
-      const said: TableDescription = {};
-      if (now.doc !== before.doc) said.doc = now.doc.trim();
-      if (now.tags !== before.tags) said.tags = listOf(now.tags);
-      if (!column && now.owner !== before.owner) said.owner = now.owner.trim();
-      if (Object.keys(said).length === 0) return;
-      await describeTable(info.namespace, info.name, column ? { columns: { [column.name]: said } } : said);
+      const changes: TableDescription = {};
+      if (now.doc !== before.doc) changes.doc = now.doc.trim();
+      if (now.tags !== before.tags) changes.tags = listOf(now.tags);
+      if (!column && now.owner !== before.owner) changes.owner = now.owner.trim();
+      if (Object.keys(changes).length === 0) return;
+      await describeTable(
+        info.namespace,
+        info.name,
+        column ? { columns: { [column.name]: changes } } : changes,
+      );
       await client.invalidateQueries({ queryKey: ['table'] });
     },
     onSuccess: onClose,
@@ -70,7 +74,7 @@ export function DescriptionForm({ info, column, first, onClose }: DescriptionFor
       event.currentTarget.requestSubmit();
     }
   };
-  const field = (name: Remark) => ({
+  const field = (name: MetadataField) => ({
     name,
     className: 'field',
     value: now[name],

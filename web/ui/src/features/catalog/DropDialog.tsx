@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useLocation } from 'wouter';
 import { WeirError } from '../../api/client.ts';
-import { drop } from '../../api/index.ts';
+import { dropTableOrColumn } from '../../api/index.ts';
 import type { TableInfo } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -19,7 +19,7 @@ export function DropDialog({ info, column, onClose }: DropDialogProps) {
   const [, navigate] = useLocation();
   const name = column ?? info.name;
   const dropping = useMutation({
-    mutationFn: (force: boolean) => drop(info.namespace, info.name, column, force),
+    mutationFn: (force: boolean) => dropTableOrColumn(info.namespace, info.name, column, force),
     onSuccess: async () => {
       if (column === undefined) navigate('/catalog');
       await client.invalidateQueries({ queryKey: [column === undefined ? 'catalog' : 'table'] });

@@ -7,9 +7,15 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { objectPath } from '../shell/places.ts';
-import { columnLineage, lineagePicture, NODE_HEIGHT, NODE_WIDTH, uncertain } from './lineage.ts';
+import {
+  columnLineage,
+  lineageGraph,
+  NODE_HEIGHT,
+  NODE_WIDTH,
+  tablesWithoutColumnLineage,
+} from './lineage.ts';
 
-const address = (table: string) => `${objectPath('table', table)}/lineage`;
+const lineagePath = (table: string) => `${objectPath('table', table)}/lineage`;
 
 /** Shows the upstream and downstream lineage of a table, at table and column level. */
 export function Lineage({ namespace, info }: { namespace: string; info: TableInfo }) {
@@ -29,15 +35,15 @@ export function Lineage({ namespace, info }: { namespace: string; info: TableInf
   }
   return (
     <div className="lineage">
-      <Picture lineage={lineage.data} />
+      <Graph lineage={lineage.data} />
       {!complete && <p className="note mut">The graph is truncated. Open a table at its edge to see more.</p>}
       <Columns lineage={lineage.data} order={info.columns.map((column) => column.name)} />
     </div>
   );
 }
 
-function Picture({ lineage }: { lineage: LineageInfo }) {
-  const { nodes, lines, width, height } = lineagePicture(lineage);
+function Graph({ lineage }: { lineage: LineageInfo }) {
+  const { nodes, edges, width, height } = lineageGraph(lineage);
   const own = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
     if (lineage) own.current?.scrollIntoView({ block: 'nearest', inline: 'center' });
@@ -46,7 +52,7 @@ function Picture({ lineage }: { lineage: LineageInfo }) {
     <section className="card scroll lineage-picture" aria-label="Tables">
       <div style={{ width, height }}>
         <svg width={width} height={height} aria-hidden="true">
-          {lines.map(({ step, path }) => (
+          {edges.map(({ step, path }) => (
             <path key={`${step.source}>${step.target}`} d={path}>
               <title>
                 {step.user
@@ -62,7 +68,7 @@ function Picture({ lineage }: { lineage: LineageInfo }) {
             <Link
               key={name}
               ref={self ? own : undefined}
-              href={address(name)}
+              href={lineagePath(name)}
               className={self ? 'lineage-node on' : 'lineage-node'}
               aria-current={self ? 'page' : undefined}
               title={name}
@@ -79,7 +85,7 @@ function Picture({ lineage }: { lineage: LineageInfo }) {
 
 function Columns({ lineage, order }: { lineage: LineageInfo; order: string[] }) {
   const columns = columnLineage(lineage, order);
-  const others = uncertain(lineage);
+  const others = tablesWithoutColumnLineage(lineage);
   return (
     <section className="card scroll" aria-label="Columns">
       {columns.length > 0 && (
@@ -119,7 +125,7 @@ function ColumnLinks({ names }: { names: string[] }) {
   return (
     <span className="lineage-columns">
       {names.map((name) => (
-        <Link key={name} href={address(name.slice(0, name.lastIndexOf('.')))} className="mono">
+        <Link key={name} href={lineagePath(name.slice(0, name.lastIndexOf('.')))} className="mono">
           {name}
         </Link>
       ))}

@@ -5,7 +5,7 @@ import { bytes, dateTime, exact } from '../../ui/format.ts';
 import { LayoutDashboard, NotebookPen } from '../../ui/icons.ts';
 import { objectPath } from '../shell/places.ts';
 import { Columns } from './Columns.tsx';
-import { Described } from './Described.tsx';
+import { Description } from './Described.tsx';
 import { Snapshots } from './Snapshots.tsx';
 
 /** The overview tab of a table: columns on the left; size, snapshots and dependents on the right. */
@@ -13,7 +13,7 @@ export function Overview({ namespace, info }: { namespace: string; info: TableIn
   return (
     <div className="overview">
       <div className="overview-main">
-        <Described info={info} />
+        <Description info={info} />
         <Columns info={info} />
       </div>
       <div className="overview-side">
@@ -21,7 +21,7 @@ export function Overview({ namespace, info }: { namespace: string; info: TableIn
           <div className="card-head">
             <h2>At a glance</h2>
           </div>
-          <Glance info={info} />
+          <Summary info={info} />
         </section>
         {info.kind === 'TABLE' && <Snapshots namespace={namespace} table={info.name} brief />}
         <UsedBy info={info} />
@@ -30,7 +30,7 @@ export function Overview({ namespace, info }: { namespace: string; info: TableIn
   );
 }
 
-function Glance({ info }: { info: TableInfo }) {
+function Summary({ info }: { info: TableInfo }) {
   return (
     <dl className="facts note">
       {info.kind === 'TABLE' && (

@@ -47,7 +47,7 @@ export function Snapshots({ namespace, table, brief = false }: SnapshotsProps) {
         (brief ? (
           <Bars list={list.slice(0, BRIEF_ROWS)} />
         ) : (
-          <Full list={list} namespace={namespace} table={table} />
+          <SnapshotTable list={list} namespace={namespace} table={table} />
         ))}
     </section>
   );
@@ -74,7 +74,7 @@ function Bars({ list }: { list: Snapshot[] }) {
 const signed = (value: number | null | undefined, sign: string, total: number | null | undefined) =>
   value ? `${sign}${exact(value)}` : <span className="mut">{total == null ? 'unknown' : 'none'}</span>;
 
-function Full({ list, namespace, table }: { list: Snapshot[]; namespace: string; table: string }) {
+function SnapshotTable({ list, namespace, table }: { list: Snapshot[]; namespace: string; table: string }) {
   return (
     <table className="t roomy">
       <thead>

@@ -43,14 +43,14 @@ function Objects({ objects }: { objects: TableReaders['objects'] }) {
       {objects.length > 0 && (
         <table className="t roomy">
           <tbody>
-            {objects.map((one) => (
-              <tr key={`${one.kind}/${one.slug}`}>
+            {objects.map((item) => (
+              <tr key={`${item.kind}/${item.slug}`}>
                 <td>
-                  <Link href={objectPath(one.kind, one.slug)}>{one.title}</Link>
+                  <Link href={objectPath(item.kind, item.slug)}>{item.title}</Link>
                 </td>
-                <td className="mut">{one.kind}</td>
-                <td className="r">{one.reads ? times(one.reads) : ''}</td>
-                <td className="r mut">{one.lastEpochMillis ? ago(one.lastEpochMillis) : ''}</td>
+                <td className="mut">{item.kind}</td>
+                <td className="r">{item.reads ? times(item.reads) : ''}</td>
+                <td className="r mut">{item.lastEpochMillis ? ago(item.lastEpochMillis) : ''}</td>
               </tr>
             ))}
           </tbody>
@@ -70,11 +70,11 @@ function Users({ users }: { users: TableReaders['users'] }) {
       {users.length > 0 && (
         <table className="t roomy">
           <tbody>
-            {users.map((one) => (
-              <tr key={one.user}>
-                <td>{one.user}</td>
-                <td className="r">{times(one.reads)}</td>
-                <td className="r mut">{ago(one.lastEpochMillis)}</td>
+            {users.map((item) => (
+              <tr key={item.user}>
+                <td>{item.user}</td>
+                <td className="r">{times(item.reads)}</td>
+                <td className="r mut">{ago(item.lastEpochMillis)}</td>
               </tr>
             ))}
           </tbody>
@@ -92,15 +92,15 @@ function Queries({ queries }: { queries: TableReaders['queries'] }) {
         <h2>Most frequent queries</h2>
       </div>
       <ol className="usage-queries">
-        {queries.map((one, i) => (
-          <li key={one.sql}>
-            <Sql text={one.sql} label={`Query ${i + 1}`} />
+        {queries.map((item, i) => (
+          <li key={item.sql}>
+            <Sql text={item.sql} label={`Query ${i + 1}`} />
             <p className="row mut">
               <span>
-                {times(one.reads)}, last {ago(one.lastEpochMillis)}, by {one.users.join(', ')}
+                {times(item.reads)}, last {ago(item.lastEpochMillis)}, by {item.users.join(', ')}
               </span>
               <span className="grow" />
-              <Link href={`/sql/new?sql=${encodeURIComponent(one.sql)}`}>Open in the console</Link>
+              <Link href={`/sql/new?sql=${encodeURIComponent(item.sql)}`}>Open in the console</Link>
             </p>
           </li>
         ))}

@@ -7,7 +7,7 @@ import { ConnectionsPage } from './ConnectionsPage.tsx';
 let works = false;
 
 /** Fakes the query API: submitting a statement, then fetching its rows. */
-async function answer(url: string, init?: RequestInit): Promise<Response> {
+async function respond(url: string, init?: RequestInit): Promise<Response> {
   const json = (value: unknown) => new Response(JSON.stringify(value));
   const done = { state: 'SUCCEEDED', stats: {}, origin: {} };
   if (init?.method === 'POST') {
@@ -26,7 +26,7 @@ async function answer(url: string, init?: RequestInit): Promise<Response> {
 
 beforeEach(() => {
   works = false;
-  vi.stubGlobal('fetch', answer);
+  vi.stubGlobal('fetch', respond);
 });
 afterEach(() => vi.unstubAllGlobals());
 

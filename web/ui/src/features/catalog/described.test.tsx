@@ -35,7 +35,7 @@ let table: TableInfo;
 let sent: unknown[];
 
 /** Fakes the catalog API. It rejects the owner `Invalid`, and reports the column `delay` as in use. */
-async function answer(url: string, init?: RequestInit): Promise<Response> {
+async function respond(url: string, init?: RequestInit): Promise<Response> {
   if (init?.method === 'DELETE') {
     sent.push(url);
     if (url.endsWith('force=true')) return new Response(null, { status: 204 });
@@ -44,13 +44,13 @@ async function answer(url: string, init?: RequestInit): Promise<Response> {
   }
   if (url.includes('/snapshots')) return new Response('[]');
   if (init?.method === 'PATCH') {
-    const said = JSON.parse(String(init.body)) as Partial<TableInfo>;
-    sent.push(said);
-    if (said.owner === 'Invalid') {
+    const reported = JSON.parse(String(init.body)) as Partial<TableInfo>;
+    sent.push(reported);
+    if (reported.owner === 'Invalid') {
       const error = { code: 'BAD_REQUEST', message: 'Invalid owns nothing.' };
       return new Response(JSON.stringify({ error }), { status: 400 });
     }
-    if (!('columns' in said)) table = { ...table, ...said };
+    if (!('columns' in reported)) table = { ...table, ...reported };
   }
   return new Response(JSON.stringify(table));
 }
@@ -73,7 +73,7 @@ const open = () =>
 beforeEach(() => {
   table = TABLE;
   sent = [];
-  vi.stubGlobal('fetch', answer);
+  vi.stubGlobal('fetch', respond);
 });
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Lineage } from '../../api/types.ts';
-import { columnLineage, lineagePicture, uncertain } from './lineage.ts';
+import { columnLineage, lineageGraph, tablesWithoutColumnLineage } from './lineage.ts';
 
 const step = (source: string, target: string, distance: number, columns?: [string, string[]][]) => ({
   source,
@@ -17,18 +17,18 @@ const lineage: Lineage = {
 };
 
 test('places upstream tables on the left and downstream tables on the right', () => {
-  const { nodes, lines } = lineagePicture(lineage);
+  const { nodes, edges } = lineageGraph(lineage);
   const x = (name: string) => nodes.find((node) => node.name === name)?.x ?? Number.NaN;
   expect(x('s.y')).toBeLessThan(x('s.a'));
   expect(x('s.a')).toBe(x('s.z'));
   expect(x('s.a')).toBeLessThan(x('s.b'));
   expect(x('s.b')).toBeLessThan(x('s.c'));
-  expect(lines).toHaveLength(4);
+  expect(edges).toHaveLength(4);
 });
 
 test('returns column lineage where it is known', () => {
   expect(columnLineage(lineage, ['w', 'x'])).toEqual([
     { column: 'x', from: ['s.a.p', 's.a.q'], to: ['s.c.m'] },
   ]);
-  expect(uncertain(lineage)).toEqual(['s.z']);
+  expect(tablesWithoutColumnLineage(lineage)).toEqual(['s.z']);
 });

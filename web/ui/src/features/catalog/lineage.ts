@@ -2,8 +2,8 @@ import type { Lineage, LineageStep } from '../../api/types.ts';
 
 export const NODE_WIDTH = 208;
 export const NODE_HEIGHT = 34;
-const GAP_ACROSS = 72;
-const GAP_DOWN = 10;
+const GAP_X = 72;
+const GAP_Y = 10;
 const ROUNDS_MAX = 12;
 
 /** A table in the lineage graph; `x` and `y` are its top left corner, in pixels. */
@@ -14,42 +14,42 @@ export interface LineageNode {
 }
 
 /** An edge from a source table to a target table. */
-export interface LineageLine {
+export interface LineageEdge {
   step: LineageStep;
   path: string;
 }
 
-export interface LineagePicture {
+export interface LineageGraph {
   nodes: LineageNode[];
-  lines: LineageLine[];
+  edges: LineageEdge[];
   width: number;
   height: number;
 }
 
 /** Lays out tables in columns by distance: upstream tables to the left, downstream tables to the right. */
-export function lineagePicture(lineage: Lineage): LineagePicture {
+export function lineageGraph(lineage: Lineage): LineageGraph {
   const levels = levelsOf(lineage);
   const columns = new Map<number, string[]>();
   for (const [name, level] of levels) columns.set(level, [...(columns.get(level) ?? []), name]);
   const first = Math.min(...columns.keys());
   const tallest = Math.max(...[...columns.values()].map((names) => names.length));
-  const heightOf = (count: number) => count * (NODE_HEIGHT + GAP_DOWN) - GAP_DOWN;
+  const heightOf = (count: number) => count * (NODE_HEIGHT + GAP_Y) - GAP_Y;
   const height = heightOf(tallest);
   const nodes = new Map<string, LineageNode>();
   for (const [level, names] of columns) {
     const top = (height - heightOf(names.length)) / 2;
     for (const [i, name] of names.sort().entries()) {
-      const x = (level - first) * (NODE_WIDTH + GAP_ACROSS);
-      nodes.set(name, { name, x, y: top + i * (NODE_HEIGHT + GAP_DOWN) });
+      const x = (level - first) * (NODE_WIDTH + GAP_X);
+      nodes.set(name, { name, x, y: top + i * (NODE_HEIGHT + GAP_Y) });
     }
   }
-  const lines = [...lineage.from, ...lineage.to].flatMap((step) => {
+  const edges = [...lineage.from, ...lineage.to].flatMap((step) => {
     const from = nodes.get(step.source);
     const to = nodes.get(step.target);
     return from && to ? [{ step, path: curve(from, to) }] : [];
   });
-  const width = (Math.max(...columns.keys()) - first + 1) * (NODE_WIDTH + GAP_ACROSS) - GAP_ACROSS;
-  return { nodes: [...nodes.values()], lines, width, height };
+  const width = (Math.max(...columns.keys()) - first + 1) * (NODE_WIDTH + GAP_X) - GAP_X;
+  return { nodes: [...nodes.values()], edges, width, height };
 }
 
 /**
@@ -77,7 +77,7 @@ function curve(from: LineageNode, to: LineageNode): string {
   const startX = from.x + NODE_WIDTH;
   const startY = from.y + NODE_HEIGHT / 2;
   const endY = to.y + NODE_HEIGHT / 2;
-  const bend = GAP_ACROSS / 2;
+  const bend = GAP_X / 2;
   return `M${startX},${startY} C${startX + bend},${startY} ${to.x - bend},${endY} ${to.x},${endY}`;
 }
 
@@ -91,21 +91,21 @@ export interface ColumnLineage {
 /** Returns the lineage of each column that has any, in table order. */
 export function columnLineage(lineage: Lineage, order: string[]): ColumnLineage[] {
   const found = new Map(order.map((column) => [column, { column, from: [], to: [] } as ColumnLineage]));
-  for (const step of lineage.from.filter((one) => one.target === lineage.table)) {
+  for (const step of lineage.from.filter((item) => item.target === lineage.table)) {
     for (const each of step.columns ?? []) {
       found.get(each.column)?.from.push(...each.from.map((name) => `${step.source}.${name}`));
     }
   }
-  for (const step of lineage.to.filter((one) => one.source === lineage.table)) {
+  for (const step of lineage.to.filter((item) => item.source === lineage.table)) {
     for (const each of step.columns ?? []) {
       for (const name of each.from) found.get(name)?.to.push(`${step.target}.${each.column}`);
     }
   }
-  return [...found.values()].filter((one) => one.from.length > 0 || one.to.length > 0);
+  return [...found.values()].filter((item) => item.from.length > 0 || item.to.length > 0);
 }
 
 /** Returns the adjacent tables for which column-level lineage is unknown. */
-export const uncertain = (lineage: Lineage): string[] => [
+export const tablesWithoutColumnLineage = (lineage: Lineage): string[] => [
   ...new Set(
     [...lineage.from, ...lineage.to]
       .filter((step) => step.distance === 1 && !step.columns)

@@ -1,7 +1,7 @@
 import type { ChartSpec } from '../../api/types.ts';
-import { Spark } from '../../ui/Spark.tsx';
+import { Sparkline } from '../../ui/Spark.tsx';
 import { encoded, measureText, numberAt, type ResultData } from './data.ts';
-import { caption, courseOf, figure, thinned } from './figure.ts';
+import { caption, downsample, splitUnit, trendOf } from './figure.ts';
 import { planChart } from './plan.ts';
 
 interface BigNumberProps {
@@ -17,17 +17,17 @@ export function BigNumber({ spec, data, unfiltered }: BigNumberProps) {
   const at = encoded(spec, data).value;
   const value = numberAt(first, at);
   const { number, unit } =
-    value === null ? { number: measureText(spec, first, at), unit: '' } : figure(spec, value);
-  const words = caption(plan, unfiltered);
+    value === null ? { number: measureText(spec, first, at), unit: '' } : splitUnit(spec, value);
+  const captionText = caption(plan, unfiltered);
   return (
     <div className="big-number">
       <b className={value === null ? 'null' : 'tn'}>
         {number}
         {unit && <small>{unit}</small>}
       </b>
-      <Spark values={thinned(courseOf(spec, plan.data))} />
-      <div className="sm mut ell" title={words}>
-        {words}
+      <Sparkline values={downsample(trendOf(spec, plan.data))} />
+      <div className="sm mut ell" title={captionText}>
+        {captionText}
       </div>
     </div>
   );

@@ -6,13 +6,13 @@ import { ChartFrame } from './ChartFrame.tsx';
 import type { ChartInput } from './option.ts';
 import { planChart } from './plan.ts';
 
-type Wanted = Pick<ChartInput, 'spec' | 'data' | 'selected' | 'unfiltered'>;
+type ChartContent = Pick<ChartInput, 'spec' | 'data' | 'selected' | 'unfiltered'>;
 
-interface ChartCanvasProps extends Wanted {
+interface ChartCanvasProps extends ChartContent {
   /** Called with the row index of the selected mark. */
   onMark?: ((row: number) => void) | undefined;
   /** Called after each render, with its duration in milliseconds. */
-  onDrawn?: ((millis: number) => void) | undefined;
+  onRendered?: ((millis: number) => void) | undefined;
 }
 
 interface Size {
@@ -52,23 +52,23 @@ function useChart(
   const visible = seen.current;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a change of engine remounts this component.
   useEffect(() => {
-    let made: ECharts | undefined;
-    let gone = false;
+    let instance: ECharts | undefined;
+    let disposed = false;
     void loadEngine(type).then(({ init }) => {
-      if (!visible || gone || !box.current) return;
-      made = init(box.current, null, { renderer: 'canvas', ...latest.current });
-      setChart(made);
+      if (!visible || disposed || !box.current) return;
+      instance = init(box.current, null, { renderer: 'canvas', ...latest.current });
+      setChart(instance);
     });
     return () => {
-      gone = true;
-      made?.dispose();
+      disposed = true;
+      instance?.dispose();
     };
   }, [box, visible]);
   return chart;
 }
 
 /** A chart rendered by ECharts. Arrow keys move between its points, and Enter selects one. */
-export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn }: ChartCanvasProps) {
+export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onRendered }: ChartCanvasProps) {
   const frame = useRef<HTMLDivElement>(null);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -81,14 +81,14 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
     [chart, spec, data, viewport],
   );
   const theme = useTheme();
-  const [drawn, setDrawn] = useState(false);
+  const [rendered, setRendered] = useState(false);
   const at = useRef(-1);
   const choose = (row: number | undefined) => {
     const source = plan?.sourceRows[row ?? -1] ?? -1;
     if (source >= 0) onMark?.(source);
   };
-  const calls = useRef({ choose, onDrawn });
-  calls.current = { choose, onDrawn };
+  const calls = useRef({ choose, onDrawn: onRendered });
+  calls.current = { choose, onDrawn: onRendered };
 
   useEffect(() => {
     if (!chart || !plan || !size?.width || !size.height) return;
@@ -106,7 +106,7 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
     if (chart.getWidth() !== size.width || chart.getHeight() !== size.height) chart.resize(size);
     chart.setOption(option, { notMerge: true });
     calls.current.onDrawn?.(performance.now() - started);
-    setDrawn(true);
+    setRendered(true);
   }, [chart, size, plan, selected, unfiltered, theme]);
 
   useEffect(() => {
@@ -127,7 +127,7 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
       option?.series?.findIndex((s) => !s.silent && s.data?.some((d) => d?.row !== undefined)) ?? -1;
     return { series, data: option?.series?.[series]?.data ?? [] };
   };
-  const walk = (event: React.KeyboardEvent) => {
+  const handleKeyDown = (event: React.KeyboardEvent) => {
     const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
     if (!chart || (!step && event.key !== 'Enter')) return;
     const { series, data: marks } = points();
@@ -148,8 +148,8 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onDrawn 
         // biome-ignore lint/a11y/noNoninteractiveTabindex: arrow keys move between the points.
         tabIndex={0}
         aria-label={summary(spec, plan?.data ?? data)}
-        data-drawn={drawn}
-        onKeyDown={walk}
+        data-drawn={rendered}
+        onKeyDown={handleKeyDown}
         onBlur={() => chart?.dispatchAction({ type: 'hideTip' })}
       >
         <div ref={box} style={{ position: 'absolute', inset: 0 }} />

@@ -29,7 +29,7 @@ export function ChartTable({ spec, data, selected, all, onMark }: ChartTableProp
         label={spec.title ?? spec.name}
         columns={tableColumns(spec, data, all)}
         rows={plan.data.rows}
-        isOn={(row) =>
+        isSelected={(row) =>
           field >= 0 && selected !== undefined && isChosen(row[field], typeAt(data, field), selected)
         }
         {...(onMark && { onRow: onMark })}

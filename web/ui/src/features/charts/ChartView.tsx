@@ -1,6 +1,6 @@
 import type { ChartSpec, FilterChoice } from '../../api/types.ts';
 import { BigNumber } from './BigNumber.tsx';
-import { engineOf, isDrawn } from './build.ts';
+import { engineOf, usesECharts } from './build.ts';
 import { ChartCanvas } from './ChartCanvas.tsx';
 import { ChartTable } from './ChartTable.tsx';
 import type { ResultData } from './data.ts';
@@ -14,14 +14,14 @@ interface ChartViewProps {
   selected?: FilterChoice | undefined;
   asTable?: boolean;
   onMark?: ((row: number) => void) | undefined;
-  onDrawn?: ((millis: number) => void) | undefined;
+  onRendered?: ((millis: number) => void) | undefined;
 }
 
 /** Renders a chart of any type, or its rows as a table. Fills its container. */
-export function ChartView({ spec, data, unfiltered, selected, asTable, onMark, onDrawn }: ChartViewProps) {
+export function ChartView({ spec, data, unfiltered, selected, asTable, onMark, onRendered }: ChartViewProps) {
   if (spec.type === 'BigNumber' && !asTable)
     return <BigNumber spec={spec} data={data} unfiltered={unfiltered} />;
-  if (isDrawn(spec.type) && !asTable) {
+  if (usesECharts(spec.type) && !asTable) {
     return (
       <ChartCanvas
         key={engineOf(spec.type)}
@@ -30,7 +30,7 @@ export function ChartView({ spec, data, unfiltered, selected, asTable, onMark, o
         unfiltered={unfiltered}
         selected={selected}
         onMark={onMark}
-        onDrawn={onDrawn}
+        onRendered={onRendered}
       />
     );
   }

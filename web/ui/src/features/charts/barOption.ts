@@ -1,8 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { areYears } from '../../ui/format.ts';
-import { isPlain, keyOf, type Place, placesOf } from './axis.ts';
+import { type AxisValue, axisValuesOf, isIdentifierColumn, keyOf } from './axis.ts';
 import {
-  colourIndexes,
+  colorIndexes,
   columnAt,
   columnCells,
   type Encoded,
@@ -26,7 +26,7 @@ import {
   type Mark,
   measureAxis,
   type Option,
-  tip,
+  tooltipHtml,
   tooltipStyle,
 } from './option.ts';
 import type { Viewport } from './planRows.ts';
@@ -47,7 +47,7 @@ export function isFaded({ spec, data, selected }: ChartInput, row: unknown[]): b
 
 /** In a ranking, strings and identifiers keep the order of the rows. */
 function isRanking(spec: ChartSpec, data: ResultData, e: Encoded): boolean {
-  const names = !isNumber(data, e.x) || (isPlain(data, e.x) && !areYears(columnCells(data, e.x)));
+  const names = !isNumber(data, e.x) || (isIdentifierColumn(data, e.x) && !areYears(columnCells(data, e.x)));
   return e.series < 0 && (spec.horizontal === true || names);
 }
 
@@ -62,31 +62,31 @@ export function barsThatFit(spec: ChartSpec, data: ResultData, { width = 0, heig
 /** Builds the ECharts option of a vertical or horizontal bar chart. */
 export function barOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
-  const lying = spec.horizontal === true;
+  const horizontal = spec.horizontal === true;
   const e = encoded(spec, data);
-  const places = placesOf([data], e.x, isRanking(spec, data, e));
-  const categories = places.map((place) => place.label);
+  const axisValues = axisValuesOf([data], e.x, isRanking(spec, data, e));
+  const categories = axisValues.map((value) => value.label);
   const shown = seriesOf(data, e);
   const single = shown.length === 1;
-  const colours = colourIndexes(
+  const colors = colorIndexes(
     shown.map((s) => s.name),
     e.series >= 0,
     t.cat.length,
   );
-  const place = new Map(places.map(({ key }, i) => [key, i]));
+  const indexByKey = new Map(axisValues.map(({ key }, i) => [key, i]));
   const reference = numberAt(data.rows[0] ?? [], e.compare);
 
   const series = shown.map((s, i) => {
     const marks: (Mark | null)[] = categories.map(() => null);
     for (const row of s.rows) {
       const cells = data.rows[row] ?? [];
-      const at = place.get(keyOf(data, cells, e.x));
+      const at = indexByKey.get(keyOf(data, cells, e.x));
       const value = numberAt(cells, s.y);
       if (at === undefined || value === null) continue;
       const beyond = spec.threshold != null && value >= spec.threshold;
       const faded = isFaded(input, cells);
-      const colour = beyond ? t.cat[1] : t.cat[single ? 0 : (colours[i] ?? 0)];
-      marks[at] = { value, row, itemStyle: { color: faded ? t.seq[1] : colour } };
+      const color = beyond ? t.cat[1] : t.cat[single ? 0 : (colors[i] ?? 0)];
+      marks[at] = { value, row, itemStyle: { color: faded ? t.seq[1] : color } };
     }
     return {
       type: 'bar',
@@ -97,12 +97,12 @@ export function barOption(input: ChartInput): Option {
       barMaxWidth: 48,
       cursor: spec.crossFilter ? 'pointer' : 'default',
       itemStyle: {
-        color: t.cat[single ? 0 : (colours[i] ?? 0)],
-        borderRadius: lying ? [0, 1, 1, 0] : [1, 1, 0, 0],
+        color: t.cat[single ? 0 : (colors[i] ?? 0)],
+        borderRadius: horizontal ? [0, 1, 1, 0] : [1, 1, 0, 0],
       },
       markLine:
         i === 0 && reference !== null
-          ? referenceLine(input, reference, lying, measureName(data, e.compare))
+          ? referenceLine(input, reference, horizontal, measureName(data, e.compare))
           : undefined,
     };
   });
@@ -110,14 +110,14 @@ export function barOption(input: ChartInput): Option {
   const category = {
     type: 'category',
     data: categories,
-    inverse: lying,
+    inverse: horizontal,
     ...axisStyle(t),
-    axisLine: { show: !lying, lineStyle: { color: t['line-2'] } },
+    axisLine: { show: !horizontal, lineStyle: { color: t['line-2'] } },
     axisLabel: {
       ...axisStyle(t).axisLabel,
       color: t['text-2'],
-      interval: lying ? 0 : 'auto',
-      width: lying ? 120 : undefined,
+      interval: horizontal ? 0 : 'auto',
+      width: horizontal ? 120 : undefined,
       overflow: 'truncate',
     },
     splitLine: { show: false },
@@ -127,14 +127,14 @@ export function barOption(input: ChartInput): Option {
       input,
       shown.map((s) => s.y),
     ),
-    show: !(lying && single),
+    show: !(horizontal && single),
   };
   return {
     ...baseOption(t),
     grid: {
       left: 10,
-      right: lying && single ? 12 : 14,
-      top: reference !== null && lying ? 22 : 10,
+      right: horizontal && single ? 12 : 14,
+      top: reference !== null && horizontal ? 22 : 10,
       bottom: single ? 6 : 30,
       containLabel: true,
     },
@@ -143,21 +143,25 @@ export function barOption(input: ChartInput): Option {
       trigger: 'item',
       ...tooltipStyle(t),
       formatter: (p: { name: string; seriesName: string; value: number | null }) =>
-        tip(p.name, [`${p.seriesName}: ${withUnit(spec, p.value)}`]),
+        tooltipHtml(p.name, [`${p.seriesName}: ${withUnit(spec, p.value)}`]),
     },
-    xAxis: lying ? value : category,
-    yAxis: lying ? (single ? [category, valueColumn(input, places, shown[0]?.y ?? -1)] : category) : value,
+    xAxis: horizontal ? value : category,
+    yAxis: horizontal
+      ? single
+        ? [category, valueColumn(input, axisValues, shown[0]?.y ?? -1)]
+        : category
+      : value,
     series: series as Option['series'],
   };
 }
 
 /** Renders the values in a column at the right edge, where no bar or line overlaps them. */
-function valueColumn({ spec, data, tokens: t }: ChartInput, places: Place[], y: number) {
+function valueColumn({ spec, data, tokens: t }: ChartInput, axisValues: AxisValue[], y: number) {
   const e = encoded(spec, data);
   const values = new Map(data.rows.map((row) => [keyOf(data, row, e.x), measureText(spec, row, y)]));
   return {
     type: 'category',
-    data: places.map((place) => place.label),
+    data: axisValues.map((value) => value.label),
     inverse: true,
     position: 'right',
     axisLine: { show: false },
@@ -166,12 +170,12 @@ function valueColumn({ spec, data, tokens: t }: ChartInput, places: Place[], y: 
       interval: 0,
       color: t['text-2'],
       fontSize: 11,
-      formatter: (_: string, i: number) => values.get(places[i]?.key ?? '') ?? '',
+      formatter: (_: string, i: number) => values.get(axisValues[i]?.key ?? '') ?? '',
     },
   };
 }
 
-function referenceLine({ spec, tokens: t }: ChartInput, value: number, lying: boolean, name: string) {
+function referenceLine({ spec, tokens: t }: ChartInput, value: number, horizontal: boolean, name: string) {
   return {
     silent: true,
     symbol: 'none',
@@ -180,9 +184,9 @@ function referenceLine({ spec, tokens: t }: ChartInput, value: number, lying: bo
       formatter: `${name} ${formatted(spec, value)}`,
       color: t['text-3'],
       fontSize: 11,
-      position: lying ? 'start' : 'end',
+      position: horizontal ? 'start' : 'end',
       distance: 2,
     },
-    data: [lying ? { xAxis: value } : { yAxis: value }],
+    data: [horizontal ? { xAxis: value } : { yAxis: value }],
   };
 }

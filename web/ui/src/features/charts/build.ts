@@ -41,7 +41,7 @@ export async function loadEngine(type: ChartSpec['type']) {
 /** Builds the ECharts option of a chart; null for types that do not use ECharts. */
 export const buildOption = (input: ChartInput): Option | null => BUILDERS[input.spec.type]?.(input) ?? null;
 
-export const isDrawn = (type: ChartSpec['type']) => type in BUILDERS || engineOf(type) !== 'usual';
+export const usesECharts = (type: ChartSpec['type']) => type in BUILDERS || engineOf(type) !== 'usual';
 
 /** Describes a chart for screen readers: its measure, number of points, minimum and maximum. */
 export function summary(spec: ChartSpec, data: ResultData): string {

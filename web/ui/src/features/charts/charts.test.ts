@@ -3,9 +3,9 @@ import type { ChartSpec, FilterChoice } from '../../api/types.ts';
 import { tokensOf } from '../../ui/theme.ts';
 import { buildOption, summary } from './build.ts';
 import { countryKey } from './countries.ts';
-import { colourIndexes, encoded, type ResultData, seriesOf } from './data.ts';
-import { difference, figure, thinned } from './figure.ts';
-import { binWidth, completed, shareBeyond } from './histogramOption.ts';
+import { colorIndexes, encoded, type ResultData, seriesOf } from './data.ts';
+import { difference, downsample, splitUnit } from './figure.ts';
+import { binWidth, fillGaps, shareBeyond } from './histogramOption.ts';
 import './mapEngine.ts';
 import { outlinesFor, viewOf, WORLD } from './mapView.ts';
 import './moreEngine.ts';
@@ -49,8 +49,8 @@ describe('bars', () => {
   };
 
   it('should map every mark to its row', () => {
-    const drawn = marks(buildOption(input(spec, airports)));
-    expect(drawn.map((m) => [m.value, m.row])).toEqual([
+    const rendered = marks(buildOption(input(spec, airports)));
+    expect(rendered.map((m) => [m.value, m.row])).toEqual([
       [0.25, 0],
       [0.22, 1],
       [null, -1],
@@ -95,7 +95,7 @@ describe('bars', () => {
 
   it('should highlight the selected mark, however its value is formatted', () => {
     const t = tokensOf('light');
-    const colours = (type: string, cells: unknown[], selected: FilterChoice) =>
+    const colors = (type: string, cells: unknown[], selected: FilterChoice) =>
       marks(
         buildOption(
           input(
@@ -111,12 +111,12 @@ describe('bars', () => {
           ),
         ),
       ).map((mark) => mark.itemStyle?.color === t.cat[0]);
-    expect(colours('INTEGER', [1001, 1002], { values: ['1002'] })).toEqual([false, true]);
+    expect(colors('INTEGER', [1001, 1002], { values: ['1002'] })).toEqual([false, true]);
     const months = ['2025-01-01T00:00:00', '2025-02-01T00:00:00'];
-    expect(colours('TIMESTAMP', months, { values: ['2025-02-01'] })).toEqual([false, true]);
-    expect(colours('TIMESTAMP', months, { min: '2025-02-01', max: '2025-02-28' })).toEqual([false, true]);
-    expect(colours('VARCHAR', ['', 'null', null], { values: [''] })).toEqual([true, false, false]);
-    expect(colours('VARCHAR', ['', 'null', null], { values: [null] })).toEqual([false, false, true]);
+    expect(colors('TIMESTAMP', months, { values: ['2025-02-01'] })).toEqual([false, true]);
+    expect(colors('TIMESTAMP', months, { min: '2025-02-01', max: '2025-02-28' })).toEqual([false, true]);
+    expect(colors('VARCHAR', ['', 'null', null], { values: [''] })).toEqual([true, false, false]);
+    expect(colors('VARCHAR', ['', 'null', null], { values: [null] })).toEqual([false, false, true]);
   });
 
   it('should label the empty string', () => {
@@ -409,7 +409,7 @@ describe('maps', () => {
 describe('histogram', () => {
   it('should show a gap for a missing bin', () => {
     const bin = (start: number, row: number) => ({ start, label: `${start}`, count: 1, row });
-    expect(completed([bin(20, 0), bin(0, 1), bin(5, 2)]).map((b) => [b.start, b.count])).toEqual([
+    expect(fillGaps([bin(20, 0), bin(0, 1), bin(5, 2)]).map((b) => [b.start, b.count])).toEqual([
       [0, 1],
       [5, 1],
       [10, 0],
@@ -419,7 +419,7 @@ describe('histogram', () => {
   });
 
   it('should not create a bin for null', () => {
-    expect(completed([])).toEqual([]);
+    expect(fillGaps([])).toEqual([]);
   });
 
   it('should compute the bin width and the share beyond the threshold', () => {
@@ -453,16 +453,16 @@ describe('heat map', () => {
 
 describe('big numbers', () => {
   it('should separate number and unit', () => {
-    expect(figure({ name: 'c', type: 'BigNumber', format: { kind: 'Percent' } }, 0.2089)).toEqual({
+    expect(splitUnit({ name: 'c', type: 'BigNumber', format: { kind: 'Percent' } }, 0.2089)).toEqual({
       number: '20.9',
       unit: '%',
     });
-    expect(figure({ name: 'c', type: 'BigNumber', format: { unit: 'min', decimals: 1 } }, 6.71)).toEqual({
+    expect(splitUnit({ name: 'c', type: 'BigNumber', format: { unit: 'min', decimals: 1 } }, 6.71)).toEqual({
       number: '6.7',
       unit: 'min',
     });
     expect(
-      figure({ name: 'c', type: 'BigNumber', format: { compact: true, decimals: 2 } }, 35_657_417),
+      splitUnit({ name: 'c', type: 'BigNumber', format: { compact: true, decimals: 2 } }, 35_657_417),
     ).toEqual({ number: '35.66', unit: 'M' });
   });
 
@@ -474,7 +474,7 @@ describe('big numbers', () => {
   });
 
   it('should downsample a long trend without changing its level', () => {
-    const course = thinned(
+    const course = downsample(
       Array.from({ length: 1000 }, (_, i) => i),
       10,
     );
@@ -489,7 +489,7 @@ describe('escaping, colors and summaries', () => {
   });
 
   it('should give groups distinct colors until the palette is exhausted', () => {
-    expect(new Set(colourIndexes(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'], true, 8)).size).toBe(8);
+    expect(new Set(colorIndexes(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'], true, 8)).size).toBe(8);
   });
 
   it('should summarize a chart for screen readers', () => {

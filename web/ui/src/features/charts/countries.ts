@@ -68,7 +68,7 @@ function unrolled(ring: Position[]): Position[] {
 
 const areaOf = ({ west, south, east, north }: Box) => (east - west) * (north - south);
 
-const plain = (text: string) =>
+const normalize = (text: string) =>
   text
     .normalize('NFKD')
     .replace(/[^\p{L}\d]/gu, '')
@@ -76,22 +76,22 @@ const plain = (text: string) =>
 
 function read(): World {
   const topology = JSON.parse(atlas) as Topology<{ countries: GeometryCollection<{ name: string }> }>;
-  const countries = feature(topology, topology.objects.countries).features.map((one): Country => {
-    const shape = one.geometry as Polygon | MultiPolygon;
+  const countries = feature(topology, topology.objects.countries).features.map((item): Country => {
+    const shape = item.geometry as Polygon | MultiPolygon;
     const lands = (shape.type === 'Polygon' ? [shape.coordinates] : shape.coordinates)
       .map((polygon) => polygon.map(unrolled))
       .map((rings) => ({ rings, box: boxAround(rings[0] ?? []) }))
       .sort((a, b) => areaOf(b.box) - areaOf(a.box));
-    const { name } = one.properties;
-    return { key: one.id === undefined ? name : String(one.id), name, lands };
+    const { name } = item.properties;
+    return { key: item.id === undefined ? name : String(item.id), name, lands };
   });
-  const keys = new Map(countries.map((country) => [plain(country.name), country.key]));
+  const keys = new Map(countries.map((country) => [normalize(country.name), country.key]));
   const numbered = new Set(countries.map((country) => country.key));
   const names: Record<string, string | string[]> = english.countries;
   for (const [two = '', three = '', number = ''] of codes) {
-    const words = [names[two] ?? []].flat().map(plain);
-    const key = numbered.has(number) ? number : words.map((word) => keys.get(word)).find(Boolean);
-    if (key) for (const word of [...words, plain(two), plain(three), number]) keys.set(word, key);
+    const aliases = [names[two] ?? []].flat().map(normalize);
+    const key = numbered.has(number) ? number : aliases.map((alias) => keys.get(alias)).find(Boolean);
+    if (key) for (const alias of [...aliases, normalize(two), normalize(three), number]) keys.set(alias, key);
   }
   return { countries, keys };
 }
@@ -109,7 +109,7 @@ const NUMBER_LENGTH = 3;
  * Returns the key of the country that a cell identifies by English name or ISO code; undefined if unknown.
  */
 export function countryKey(cell: unknown): string | undefined {
-  const text = plain(String(cell ?? ''));
+  const text = normalize(String(cell ?? ''));
   const written = /^\d+$/.test(text) ? text.padStart(NUMBER_LENGTH, '0') : text;
   return countriesOfTheWorld().keys.get(written);
 }

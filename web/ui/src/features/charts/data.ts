@@ -183,7 +183,7 @@ function hash(text: string): number {
  * Returns a palette index for each name. If `sticky`, a name keeps its color across charts unless another
  * name in the same chart has taken it; otherwise colors are assigned in order.
  */
-export function colourIndexes(names: string[], sticky: boolean, palette: number): number[] {
+export function colorIndexes(names: string[], sticky: boolean, palette: number): number[] {
   const taken = new Set<number>();
   return names.map((name, i) => {
     let at = sticky ? hash(name) % palette : i % palette;

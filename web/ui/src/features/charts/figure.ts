@@ -7,7 +7,7 @@ import type { ChartPlan } from './plan.ts';
 const SPARK_POINTS = 60;
 
 /** Downsamples to at most `max` points by averaging adjacent values. */
-export function thinned(values: number[], max = SPARK_POINTS): number[] {
+export function downsample(values: number[], max = SPARK_POINTS): number[] {
   if (values.length <= max) return values;
   const size = values.length / max;
   return Array.from({ length: max }, (_, i) => {
@@ -27,7 +27,7 @@ export function difference(spec: ChartSpec, value: number, base: number): string
 }
 
 /** Formats a value as a number and a separate unit, so that the unit can be styled smaller. */
-export function figure(spec: ChartSpec, value: number): { number: string; unit: string } {
+export function splitUnit(spec: ChartSpec, value: number): { number: string; unit: string } {
   const text = formatNumber(value, spec.format);
   const parts = /^(.*\d)\s?([^\d\s]*)$/.exec(text);
   const unit = [
@@ -38,7 +38,7 @@ export function figure(spec: ChartSpec, value: number): { number: string; unit: 
 }
 
 /** Returns the sparkline values, sorted by `x`; empty for a chart without `x`. */
-export function courseOf(spec: ChartSpec, data: ResultData): number[] {
+export function trendOf(spec: ChartSpec, data: ResultData): number[] {
   if (!spec.encoding?.x) return [];
   const e = encoded(spec, data);
   const x = e.x;

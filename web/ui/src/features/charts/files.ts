@@ -13,8 +13,8 @@ use([SVGRenderer]);
 
 const WIDTH = 960;
 const HEIGHT = 540;
-const HEAD = 40;
-const SHARPNESS = 2;
+const HEADER_HEIGHT = 40;
+const PIXEL_RATIO = 2;
 
 /** Derives a file name that is valid on every operating system. */
 export const fileName = (title: string) =>
@@ -28,42 +28,42 @@ export const fileName = (title: string) =>
 export async function svgOf(chart: ChartSpec, data: ResultData): Promise<string> {
   const { init } = await loadEngine(chart.type);
   const t = tokensOf('light');
-  const plan = planChart(chart, data, { width: WIDTH, height: HEIGHT - HEAD });
+  const plan = planChart(chart, data, { width: WIDTH, height: HEIGHT - HEADER_HEIGHT });
   const lines = noticeLines(plan.notices, WIDTH);
-  const size = { width: WIDTH, height: HEIGHT - HEAD - noticesHeight(lines) };
-  const drawing = init(null, null, { renderer: 'svg', ssr: true, ...size });
+  const size = { width: WIDTH, height: HEIGHT - HEADER_HEIGHT - noticesHeight(lines) };
+  const instance = init(null, null, { renderer: 'svg', ssr: true, ...size });
   const option = buildOption({ spec: plan.spec, data: plan.data, tokens: t, dark: false, ...size });
-  if (option) drawing.setOption(option);
-  const inner = drawing.renderToSVGString().replace('<svg ', `<svg y="${HEAD}" `);
-  drawing.dispose();
+  if (option) instance.setOption(option);
+  const inner = instance.renderToSVGString().replace('<svg ', `<svg y="${HEADER_HEIGHT}" `);
+  instance.dispose();
   const title = escapeHtml(chart.title ?? chart.name);
-  const small = chart.subtitle
+  const subtitle = chart.subtitle
     ? `<tspan dx="8" font-weight="400" fill="${t['text-3']}">${escapeHtml(chart.subtitle)}</tspan>`
     : '';
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}" viewBox="0 0 ${WIDTH} ${HEIGHT}">` +
     `<rect width="100%" height="100%" fill="${t.surface}"/>` +
-    `<text x="16" y="26" font-family="${FONT}" font-size="15" font-weight="600" fill="${t.text}">${title}${small}</text>` +
+    `<text x="16" y="26" font-family="${FONT}" font-size="15" font-weight="600" fill="${t.text}">${title}${subtitle}</text>` +
     `${inner}${noticesSvg(lines, HEIGHT, t)}</svg>`
   );
 }
 
 function pngOf(svg: string): Promise<Blob> {
   return new Promise((resolve, reject) => {
-    const picture = new Image();
-    picture.onload = () => {
+    const image = new Image();
+    image.onload = () => {
       const canvas = Object.assign(document.createElement('canvas'), {
-        width: WIDTH * SHARPNESS,
-        height: HEIGHT * SHARPNESS,
+        width: WIDTH * PIXEL_RATIO,
+        height: HEIGHT * PIXEL_RATIO,
       });
-      canvas.getContext('2d')?.drawImage(picture, 0, 0, canvas.width, canvas.height);
+      canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
       canvas.toBlob(
         (blob) => (blob ? resolve(blob) : reject(new Error('The image could not be rendered.'))),
         'image/png',
       );
     };
-    picture.onerror = () => reject(new Error('The image could not be rendered.'));
-    picture.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+    image.onerror = () => reject(new Error('The image could not be rendered.'));
+    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
   });
 }
 

@@ -6,7 +6,7 @@ import {
   FONT,
   niceStep,
   type Option,
-  tip,
+  tooltipHtml,
   tooltipStyle,
 } from './option.ts';
 
@@ -45,7 +45,7 @@ interface Bin {
 const BINS_MAX = 500;
 
 /** Sorts the bins and fills gaps with empty bins, so that gaps are visible. */
-export function completed(bins: Bin[]): Bin[] {
+export function fillGaps(bins: Bin[]): Bin[] {
   if (bins.length === 0 || bins.some((bin) => bin.start === null)) return bins;
   const sorted = [...bins].sort((a, b) => (a.start ?? 0) - (b.start ?? 0));
   const starts = sorted.map((bin) => bin.start ?? 0);
@@ -66,7 +66,7 @@ export function histogramOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
   const y = e.y[0] ?? -1;
-  const given = data.rows
+  const rawBins = data.rows
     .map(
       (row, i): Bin => ({
         start: numberAt(row, e.x),
@@ -76,7 +76,7 @@ export function histogramOption(input: ChartInput): Option {
       }),
     )
     .filter((bin) => isTime(data, e.x) || bin.start !== null);
-  const bins = completed(given);
+  const bins = fillGaps(rawBins);
   const pairs = bins.map((bin): [number, number] => [bin.start ?? 0, bin.count]);
   const starts = pairs.map(([start]) => start);
   const width = binWidth(starts);
@@ -104,7 +104,9 @@ export function histogramOption(input: ChartInput): Option {
           bin.start === null
             ? bin.label
             : `${formatNumberPlain(bin.start)} to ${formatNumberPlain(bin.start + width)}${unit}`;
-        return tip(head, [`${formatNumberPlain(bin.count)}, ${((bin.count / sum) * 100).toFixed(1)}%`]);
+        return tooltipHtml(head, [
+          `${formatNumberPlain(bin.count)}, ${((bin.count / sum) * 100).toFixed(1)}%`,
+        ]);
       },
     },
     xAxis: {

@@ -1,7 +1,7 @@
 import { compact, toNumber, toTime } from '../../ui/format.ts';
-import { isPlain, keyOf, type LineAxis, lineAxis } from './axis.ts';
+import { isIdentifierColumn, keyOf, type LineAxis, lineAxis } from './axis.ts';
 import {
-  colourIndexes,
+  colorIndexes,
   encoded,
   grainOf,
   isStacked,
@@ -20,7 +20,7 @@ import {
   legendOption,
   measureAxis,
   type Option,
-  tip,
+  tooltipHtml,
   tooltipStyle,
 } from './option.ts';
 
@@ -66,8 +66,8 @@ function pointsOf(data: ResultData, s: Series, axis: LineAxis): Point[] {
 function stackedPoints(data: ResultData, s: Series, axis: LineAxis): Point[] {
   const own = new Map(pointsOf(data, s, axis).map((point) => [point.value[0], point]));
   const measured = axis.scale === 'time' ? toTime : toNumber;
-  return axis.places.map((place, i) => {
-    const at = axis.scale === 'category' ? i : (measured(place.cell) ?? 0);
+  return axis.axisValues.map((axisValue, i) => {
+    const at = axis.scale === 'category' ? i : (measured(axisValue.cell) ?? 0);
     const point = own.get(at);
     return { ...point, value: [at, point?.value[1] ?? 0] };
   });
@@ -84,17 +84,17 @@ export function lineOption(input: ChartInput): Option {
   const lineCount = shown.length - (bars ? 1 : 0);
   const labels = width > NARROW && lineCount > 1 && lineCount <= DIRECT_LABELS_MAX;
   const legend = lineCount > 1 && !labels;
-  const colours = colourIndexes(
+  const colors = colorIndexes(
     shown.map((s) => s.name),
     e.series >= 0,
     t.cat.length,
   );
   const stacked = isStacked(spec) && shown.length > 1;
   const axis = lineAxis(spec, input.unfiltered ? [data, input.unfiltered] : [data], e.x);
-  const ghost = [...compareLine(input, axis), ...ghostLine(input, axis, bars)];
+  const referenceLines = [...compareLine(input, axis), ...unfilteredLine(input, axis, bars)];
 
   const lines = shown.map((s, i) => {
-    const colour = t.cat[bars ? Math.max(0, i - 1) : (colours[i] ?? 0)];
+    const color = t.cat[bars ? Math.max(0, i - 1) : (colors[i] ?? 0)];
     const points = (stacked ? stackedPoints : pointsOf)(data, s, axis);
     if (bars && i === 0) {
       return {
@@ -102,8 +102,8 @@ export function lineOption(input: ChartInput): Option {
         name: s.name,
         data: points,
         barMaxWidth: 12,
-        itemStyle: { color: colour, opacity: input.dark ? 0.34 : 0.22 },
-        markPoint: highest(input, s, axis),
+        itemStyle: { color, opacity: input.dark ? 0.34 : 0.22 },
+        markPoint: maximumMarker(input, s, axis),
       };
     }
     return {
@@ -112,12 +112,12 @@ export function lineOption(input: ChartInput): Option {
       data: points,
       symbol: points.length === 1 ? 'circle' : 'none',
       stack: stacked ? 'all' : undefined,
-      lineStyle: { color: colour, width: 2 },
-      itemStyle: { color: colour },
-      areaStyle: spec.type === 'Area' ? { color: colour, opacity: shown.length > 1 ? 0.5 : 0.16 } : undefined,
-      markPoint: shown.length === 1 ? highest(input, s, axis) : undefined,
+      lineStyle: { color, width: 2 },
+      itemStyle: { color },
+      areaStyle: spec.type === 'Area' ? { color, opacity: shown.length > 1 ? 0.5 : 0.16 } : undefined,
+      markPoint: shown.length === 1 ? maximumMarker(input, s, axis) : undefined,
       endLabel: labels
-        ? { show: true, formatter: s.name, color: colour, fontSize: 11, fontWeight: 600, distance: 6 }
+        ? { show: true, formatter: s.name, color, fontSize: 11, fontWeight: 600, distance: 6 }
         : undefined,
       labelLayout: labels ? { moveOverlap: 'shiftY' } : undefined,
     };
@@ -127,7 +127,7 @@ export function lineOption(input: ChartInput): Option {
     ...baseOption(t),
     grid: {
       left: 8,
-      right: labels || ghost.length > 0 ? LABEL_WIDTH : 16,
+      right: labels || referenceLines.length > 0 ? LABEL_WIDTH : 16,
       top: 16,
       bottom: legend ? 30 : 6,
       containLabel: true,
@@ -141,7 +141,7 @@ export function lineOption(input: ChartInput): Option {
         const row = points.find((p) => p.data.row !== undefined)?.data.row;
         const head = row === undefined ? '' : labelOf(data, data.rows[row] ?? [], e.x);
         const amount = ({ data: p }: { data: Point }) => (p.amount === undefined ? p.value[1] : p.amount);
-        return tip(
+        return tooltipHtml(
           head,
           points
             .filter((p) => !stacked || p.data.row !== undefined)
@@ -149,7 +149,7 @@ export function lineOption(input: ChartInput): Option {
         );
       },
     },
-    xAxis: along(input, axis, e.x, bars),
+    xAxis: xAxis(input, axis, e.x, bars),
     yAxis: {
       ...measureAxis(
         input,
@@ -158,7 +158,7 @@ export function lineOption(input: ChartInput): Option {
       // The axis of a line chart fits its values; bars and areas start at zero.
       scale: spec.type === 'Line',
     },
-    series: [...ghost, ...lines] as Option['series'],
+    series: [...referenceLines, ...lines] as Option['series'],
   };
 }
 
@@ -167,15 +167,22 @@ const DAY = 86_400_000;
 const TICK_MIN = { year: 365 * DAY, month: 28 * DAY, day: DAY, minute: 60_000, second: 1000 };
 
 /** Builds the x axis. */
-function along({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars: boolean) {
+function xAxis({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars: boolean) {
   const style = { ...axisStyle(t), splitLine: { show: false } };
   const { axisLabel } = axisStyle(t);
   if (axis.scale === 'category') {
-    return { type: 'category', data: axis.places.map((place) => place.label), boundaryGap: bars, ...style };
+    return {
+      type: 'category',
+      data: axis.axisValues.map((axisValue) => axisValue.label),
+      boundaryGap: bars,
+      ...style,
+    };
   }
   if (axis.scale === 'time') {
     const minInterval = TICK_MIN[grainOf(data, at)];
-    const ends = [axis.places[0], axis.places.at(-1)].map((place) => toTime(place?.cell) ?? 0);
+    const ends = [axis.axisValues[0], axis.axisValues.at(-1)].map(
+      (axisValue) => toTime(axisValue?.cell) ?? 0,
+    );
     const short = (ends[1] ?? 0) - (ends[0] ?? 0) < WEEKS * DAY;
     return {
       type: 'time',
@@ -184,8 +191,8 @@ function along({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars
       axisLabel: { ...axisLabel, formatter: short ? DAY_LABELS : TIME_LABELS },
     };
   }
-  const numbers = axis.places.map((place) => toNumber(place.cell));
-  const write = isPlain(data, at) ? String : (value: number) => compact(value);
+  const numbers = axis.axisValues.map((axisValue) => toNumber(axisValue.cell));
+  const write = isIdentifierColumn(data, at) ? String : (value: number) => compact(value);
   return {
     type: 'value',
     ...(numbers.length > 1 ? { min: 'dataMin', max: 'dataMax' } : { scale: true }),
@@ -196,7 +203,7 @@ function along({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars
 }
 
 /** Marks and labels the maximum of a single series. */
-function highest({ spec, data, tokens: t }: ChartInput, s: Series, axis: LineAxis) {
+function maximumMarker({ spec, data, tokens: t }: ChartInput, s: Series, axis: LineAxis) {
   const e = encoded(spec, data);
   let best: unknown[] | undefined;
   for (const i of s.rows) {
@@ -206,7 +213,7 @@ function highest({ spec, data, tokens: t }: ChartInput, s: Series, axis: LineAxi
   if (!best || s.rows.length < 8) return undefined;
   const x = axis.position(data, best);
   const key = keyOf(data, best, e.x);
-  const share = axis.places.findIndex((place) => place.key === key) / axis.places.length;
+  const share = axis.axisValues.findIndex((axisValue) => axisValue.key === key) / axis.axisValues.length;
   // Put the label above the point, except near the edges of the chart.
   const above = share > 0.12 && share < 0.88 && spec.type !== 'TimeSeries';
   return {
@@ -249,7 +256,7 @@ const dashed = (name: string, points: Point[], t: ChartInput['tokens']) => ({
 });
 
 /** Builds the dashed gray line of the unfiltered series. Only for charts with a single line. */
-function ghostLine({ spec, unfiltered, tokens: t }: ChartInput, axis: LineAxis, bars: boolean) {
+function unfilteredLine({ spec, unfiltered, tokens: t }: ChartInput, axis: LineAxis, bars: boolean) {
   // A partial line would be a false comparison.
   if (!unfiltered || unfiltered.truncated || spec.limit != null) return [];
   const e = encoded(spec, unfiltered);

@@ -2,7 +2,7 @@ import { registerMap } from 'echarts/core';
 import { isFaded } from './barOption.ts';
 import { type Box, boxAround, countriesOfTheWorld, countryKey } from './countries.ts';
 import {
-  colourIndexes,
+  colorIndexes,
   encoded,
   formatted,
   labelOf,
@@ -12,7 +12,14 @@ import {
   withUnit,
 } from './data.ts';
 import { outlinesFor, viewOf } from './mapView.ts';
-import { baseOption, type ChartInput, legendOption, type Option, tip, tooltipStyle } from './option.ts';
+import {
+  baseOption,
+  type ChartInput,
+  legendOption,
+  type Option,
+  tooltipHtml,
+  tooltipStyle,
+} from './option.ts';
 import { legendOfPieces, pieces, pointSizes } from './otherOptions.ts';
 
 /** The height reserved for the legend below the map. */
@@ -76,8 +83,8 @@ export function regionMapOption(input: ChartInput): Option {
         const row = data.rows[p.data?.row ?? -1];
         const name = countries.find(({ key }) => key === p.name)?.name ?? p.name;
         return row
-          ? tip(name, [`${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`])
-          : tip(name, ['no data']);
+          ? tooltipHtml(name, [`${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`])
+          : tooltipHtml(name, ['no data']);
       },
     },
     visualMap: legendOfPieces(
@@ -110,21 +117,21 @@ export function pointMapOption(input: ChartInput): Option {
   const e = encoded(spec, data);
   const lat = e.y[0] ?? -1;
   const value = spec.encoding?.value ? e.value : -1;
-  const place = (row: unknown[]): [number, number] | null => {
+  const coordinatesOf = (row: unknown[]): [number, number] | null => {
     const [x, y] = [numberAt(row, e.x), numberAt(row, lat)];
     return x === null || y === null || Math.abs(x) > 180 || Math.abs(y) > 90 ? null : [x, y];
   };
-  const places = data.rows.map(place);
-  const placed = places.filter((one) => one !== null);
+  const coordinates = data.rows.map(coordinatesOf);
+  const located = coordinates.filter((item) => item !== null);
   const groups =
     value < 0 && e.series >= 0 ? seriesOf(data, e) : seriesOf(data, { ...e, series: -1, y: [lat] });
-  const colours = colourIndexes(
+  const colors = colorIndexes(
     groups.map((group) => group.name),
     e.series >= 0,
     t.cat.length,
   );
   const sizeOf = pointSizes(data, e.size);
-  const numbers = data.rows.map((row) => numberAt(row, value)).filter((one) => one !== null);
+  const numbers = data.rows.map((row) => numberAt(row, value)).filter((item) => item !== null);
   const legend = value >= 0 || groups.length > 1;
   return {
     ...baseOption(t),
@@ -132,12 +139,12 @@ export function pointMapOption(input: ChartInput): Option {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
         const row = data.rows[p.data.row] ?? [];
-        const [x, y] = place(row) ?? [0, 0];
-        const said = [...new Set([value, e.size])].filter((at) => at >= 0);
+        const [x, y] = coordinatesOf(row) ?? [0, 0];
+        const measures = [...new Set([value, e.size])].filter((at) => at >= 0);
         const head = [e.label, e.series].find((at) => at >= 0);
-        return tip(
+        return tooltipHtml(
           head === undefined ? `${y}, ${x}` : labelOf(data, row, head),
-          said.map((at) => `${measureName(data, at)}: ${withUnit(spec, numberAt(row, at))}`),
+          measures.map((at) => `${measureName(data, at)}: ${withUnit(spec, numberAt(row, at))}`),
         );
       },
     },
@@ -149,12 +156,12 @@ export function pointMapOption(input: ChartInput): Option {
         pieces(numbers, t.seq.slice(2), (v) => formatted(spec, v, true), width < LEGEND_WIDTH),
       ),
     }),
-    geo: { ...mapOf(input, placed.length > 0 ? boxAround(placed) : null, legend), silent: true },
+    geo: { ...mapOf(input, located.length > 0 ? boxAround(located) : null, legend), silent: true },
     series: groups.map((group, i) => ({
       type: 'scatter',
       coordinateSystem: 'geo',
       label: {
-        show: e.label >= 0 && placed.length <= LABELS_MAX,
+        show: e.label >= 0 && located.length <= LABELS_MAX,
         position: 'top',
         color: t['text-2'],
         fontSize: 11,
@@ -163,9 +170,9 @@ export function pointMapOption(input: ChartInput): Option {
       labelLayout: { hideOverlap: true },
       name: group.name,
       cursor: spec.crossFilter ? 'pointer' : 'default',
-      itemStyle: { color: t.cat[colours[i] ?? 0], opacity: 0.75, borderColor: t.surface, borderWidth: 0.5 },
+      itemStyle: { color: t.cat[colors[i] ?? 0], opacity: 0.75, borderColor: t.surface, borderWidth: 0.5 },
       data: group.rows.flatMap((row) => {
-        const at = places[row];
+        const at = coordinates[row];
         const cells = data.rows[row] ?? [];
         if (!at) return [];
         return {

@@ -11,8 +11,8 @@ const LONGEST = 0.85;
 export const WORLD: Box = { west: -168, south: -56, east: 190, north: 78 };
 
 /** Returns the viewport of the given pixel size that contains `bounds` without distortion. */
-export function viewOf(places: Box | null, width: number, height: number): Box {
-  const { west, south, east, north } = places ?? WORLD;
+export function viewOf(bounds: Box | null, width: number, height: number): Box {
+  const { west, south, east, north } = bounds ?? WORLD;
   const room = Math.max(MARGIN_MIN, MARGIN * Math.max(east - west, north - south));
   const [x, y] = [(west + east) / 2, (south + north) / 2];
   const short = Math.min(LONGEST, Math.max(SHORTEST, Math.cos((y * Math.PI) / 180)));
@@ -29,26 +29,26 @@ export function viewOf(places: Box | null, width: number, height: number): Box {
 const FINE_DEGREES = 50;
 const COARSE_STEP = 0.25;
 /** Detailed outlines are registered per tile of this size in degrees; a view needs only one tile. */
-const PIECE = 30;
+const TILE_DEGREES = 30;
 
 /** Simplifies a ring to at most one point per `step` degrees. */
-export function thinned(ring: Position[], step: number): Position[] {
-  const kept = ring.slice(0, 1);
+export function simplify(ring: Position[], step: number): Position[] {
+  const stored = ring.slice(0, 1);
   for (const point of ring.slice(1, -1)) {
-    const [x = 0, y = 0] = kept.at(-1) ?? [];
-    if (Math.abs((point[0] ?? 0) - x) + Math.abs((point[1] ?? 0) - y) >= step) kept.push(point);
+    const [x = 0, y = 0] = stored.at(-1) ?? [];
+    if (Math.abs((point[0] ?? 0) - x) + Math.abs((point[1] ?? 0) - y) >= step) stored.push(point);
   }
-  kept.push(...ring.slice(-1));
+  stored.push(...ring.slice(-1));
   // A closed ring needs at least four points.
-  return kept.length < 4 ? ring : kept;
+  return stored.length < 4 ? ring : stored;
 }
 
-const isSpeck = ({ box }: Land) => box.east - box.west + box.north - box.south < 3 * COARSE_STEP;
+const isTiny = ({ box }: Land) => box.east - box.west + box.north - box.south < 3 * COARSE_STEP;
 
 const coarse = ({ lands }: Country) =>
   lands
-    .filter((land, i) => i === 0 || !isSpeck(land))
-    .map(({ rings }) => rings.map((ring) => thinned(ring, COARSE_STEP)));
+    .filter((land, i) => i === 0 || !isTiny(land))
+    .map(({ rings }) => rings.map((ring) => simplify(ring, COARSE_STEP)));
 
 const within =
   (view: Box) =>
@@ -70,16 +70,16 @@ export interface Outlines {
 /** The outlines that a view needs. */
 export function outlinesFor(view: Box): Outlines {
   const wide = view.east - view.west > FINE_DEGREES || view.north - view.south > FINE_DEGREES;
-  const column = Math.floor((view.west + view.east) / 2 / PIECE);
-  const row = Math.floor((view.south + view.north) / 2 / PIECE);
+  const column = Math.floor((view.west + view.east) / 2 / TILE_DEGREES);
+  const row = Math.floor((view.south + view.north) / 2 / TILE_DEGREES);
   const half = FINE_DEGREES / 2;
-  const piece = {
-    west: column * PIECE - half,
-    east: (column + 1) * PIECE + half,
-    south: row * PIECE - half,
-    north: (row + 1) * PIECE + half,
+  const tile = {
+    west: column * TILE_DEGREES - half,
+    east: (column + 1) * TILE_DEGREES + half,
+    south: row * TILE_DEGREES - half,
+    north: (row + 1) * TILE_DEGREES + half,
   };
-  const parts = wide ? coarse : within(piece);
+  const parts = wide ? coarse : within(tile);
   return {
     name: wide ? 'world' : `piece ${column} ${row}`,
     load: () => ({

@@ -1,15 +1,15 @@
 import { toTime } from '../../ui/format.ts';
-import { keyOf, type Place, placesOf } from './axis.ts';
+import { type AxisValue, axisValuesOf, keyOf } from './axis.ts';
 import { isFaded } from './barOption.ts';
-import { colourIndexes, encoded, formatted, labelOf, measureName, numberAt, withUnit } from './data.ts';
+import { colorIndexes, encoded, formatted, labelOf, measureName, numberAt, withUnit } from './data.ts';
 import {
   axisStyle,
   baseOption,
   type ChartInput,
-  inkOn,
   measureAxis,
   type Option,
-  tip,
+  textColorOn,
+  tooltipHtml,
   tooltipStyle,
 } from './option.ts';
 import { legendOfPieces, pieces } from './otherOptions.ts';
@@ -50,7 +50,7 @@ export function calendarOption(input: ChartInput): Option {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
         const row = data.rows[p.data.row] ?? [];
-        return tip(labelOf(data, row, e.x), [
+        return tooltipHtml(labelOf(data, row, e.x), [
           `${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`,
         ]);
       },
@@ -81,13 +81,13 @@ export function calendarOption(input: ChartInput): Option {
   };
 }
 
-const PARTS = ['Minimum', 'First quartile', 'Median', 'Third quartile', 'Maximum'];
+const BOX_LABELS = ['Minimum', 'First quartile', 'Median', 'Third quartile', 'Maximum'];
 
 /** Builds the option of a BoxPlot: a five-number summary per category. */
 export function boxOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
-  const places = placesOf([data], e.x);
+  const axisValues = axisValuesOf([data], e.x);
   const rows = new Map(data.rows.map((row, i) => [keyOf(data, row, e.x), i]));
   return {
     ...baseOption(t),
@@ -96,15 +96,15 @@ export function boxOption(input: ChartInput): Option {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
         const row = data.rows[p.data.row] ?? [];
-        return tip(
+        return tooltipHtml(
           labelOf(data, row, e.x),
-          e.y.map((y, i) => `${PARTS[i] ?? measureName(data, y)}: ${withUnit(spec, numberAt(row, y))}`),
+          e.y.map((y, i) => `${BOX_LABELS[i] ?? measureName(data, y)}: ${withUnit(spec, numberAt(row, y))}`),
         );
       },
     },
     xAxis: {
       type: 'category',
-      data: places.map((place) => place.label),
+      data: axisValues.map((axisValue) => axisValue.label),
       ...axisStyle(t),
       splitLine: { show: false },
     },
@@ -114,8 +114,8 @@ export function boxOption(input: ChartInput): Option {
         type: 'boxplot',
         cursor: cursor(input),
         boxWidth: [6, 40],
-        data: places.map((place) => {
-          const row = rows.get(place.key) ?? 0;
+        data: axisValues.map((axisValue) => {
+          const row = rows.get(axisValue.key) ?? 0;
           const faded = isFaded(input, data.rows[row] ?? []);
           return {
             value: e.y.map((y) => numberAt(data.rows[row] ?? [], y) ?? '-'),
@@ -141,7 +141,10 @@ export function funnelOption(input: ChartInput): Option {
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { name: string; value: number }) =>
-        tip(p.name, [withUnit(spec, p.value), `${((p.value / first) * 100).toFixed(1)}% of the first`]),
+        tooltipHtml(p.name, [
+          withUnit(spec, p.value),
+          `${((p.value / first) * 100).toFixed(1)}% of the first`,
+        ]),
     },
     series: [
       {
@@ -164,7 +167,7 @@ export function funnelOption(input: ChartInput): Option {
           // A narrow step is labeled on the outside.
           const label =
             step.value / first > NARROW_STEP
-              ? { color: inkOn(color) }
+              ? { color: textColorOn(color) }
               : { position: 'right', color: t['text-2'] };
           return { ...step, label, itemStyle: { color, borderWidth: 0, opacity } };
         }),
@@ -182,11 +185,11 @@ export function treemapOption(input: ChartInput): Option {
     group: e.series < 0 ? item.name : labelOf(data, data.rows[item.row] ?? [], e.series),
   }));
   const groups = [...new Set(all.map((item) => item.group))];
-  const colours = colourIndexes(groups, e.series >= 0, t.cat.length);
+  const colors = colorIndexes(groups, e.series >= 0, t.cat.length);
   const leaf = ({ name, value, row, group }: (typeof all)[number]) => {
-    const color = e.series < 0 ? t.cat[0] : t.cat[colours[groups.indexOf(group)] ?? 0];
+    const color = e.series < 0 ? t.cat[0] : t.cat[colors[groups.indexOf(group)] ?? 0];
     const opacity = isFaded(input, data.rows[row] ?? []) ? 0.35 : 1;
-    return { name, value, row, label: { color: inkOn(color) }, itemStyle: { color, opacity } };
+    return { name, value, row, label: { color: textColorOn(color) }, itemStyle: { color, opacity } };
   };
   const tree =
     e.series < 0
@@ -196,7 +199,7 @@ export function treemapOption(input: ChartInput): Option {
     ...baseOption(t),
     tooltip: {
       ...tooltipStyle(t),
-      formatter: (p: { name: string; value: number }) => tip(p.name, [withUnit(spec, p.value)]),
+      formatter: (p: { name: string; value: number }) => tooltipHtml(p.name, [withUnit(spec, p.value)]),
     },
     series: [
       {
@@ -250,17 +253,20 @@ export function sankeyOption(input: ChartInput): Option {
     value,
     row,
   }));
-  const apart = hasCycle(links);
-  const side = (places: Place[], mark: string, at: 'source' | 'target') =>
-    places
-      .filter((place) => links.some((link) => link[at] === place.key))
-      .map((place) => ({ name: apart ? mark + place.key : place.key, label: place.label }));
+  const bipartite = hasCycle(links);
+  const side = (axisValues: AxisValue[], mark: string, at: 'source' | 'target') =>
+    axisValues
+      .filter((axisValue) => links.some((link) => link[at] === axisValue.key))
+      .map((axisValue) => ({
+        name: bipartite ? mark + axisValue.key : axisValue.key,
+        label: axisValue.label,
+      }));
   const nodes = new Map(
-    [...side(placesOf([data], e.x), '<', 'source'), ...side(placesOf([data], to), '>', 'target')].map(
+    [...side(axisValuesOf([data], e.x), '<', 'source'), ...side(axisValuesOf([data], to), '>', 'target')].map(
       (node) => [node.name, node.label],
     ),
   );
-  const colours = colourIndexes([...nodes.values()], true, t.cat.length);
+  const colors = colorIndexes([...nodes.values()], true, t.cat.length);
   const nameOf = (node: string) => nodes.get(node) ?? node;
   return {
     ...baseOption(t),
@@ -273,8 +279,8 @@ export function sankeyOption(input: ChartInput): Option {
         data: { source: string; target: string };
       }) =>
         p.dataType === 'edge'
-          ? tip(`${nameOf(p.data.source)} → ${nameOf(p.data.target)}`, [withUnit(spec, p.value)])
-          : tip(nameOf(p.name), [withUnit(spec, p.value)]),
+          ? tooltipHtml(`${nameOf(p.data.source)} → ${nameOf(p.data.target)}`, [withUnit(spec, p.value)])
+          : tooltipHtml(nameOf(p.name), [withUnit(spec, p.value)]),
     },
     series: [
       {
@@ -291,10 +297,10 @@ export function sankeyOption(input: ChartInput): Option {
         lineStyle: { color: 'source', opacity: 0.3 },
         data: [...nodes.keys()].map((name, i) => ({
           name,
-          itemStyle: { color: t.cat[colours[i] ?? 0], borderWidth: 0 },
+          itemStyle: { color: t.cat[colors[i] ?? 0], borderWidth: 0 },
         })),
         links: links.map((link) =>
-          apart ? { ...link, source: `<${link.source}`, target: `>${link.target}` } : link,
+          bipartite ? { ...link, source: `<${link.source}`, target: `>${link.target}` } : link,
         ),
       },
     ],

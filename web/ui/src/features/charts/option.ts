@@ -63,7 +63,7 @@ const ENTITIES: Record<string, string> = {
 export const escapeHtml = (text: string) => text.replace(/[&<>"']/g, (c) => ENTITIES[c] ?? c);
 
 /** Builds the HTML of a tooltip: a bold title followed by lines. */
-export const tip = (head: string, lines: string[]) =>
+export const tooltipHtml = (head: string, lines: string[]) =>
   `<b>${escapeHtml(head)}</b>${lines.map((line) => `<br>${escapeHtml(line)}`).join('')}`;
 
 /**
@@ -102,9 +102,9 @@ export function measureAxis({ spec, data, tokens: t }: ChartInput, ys: number[])
 }
 
 /** Returns the text color, dark or white, that is readable on a background (`#rrggbb`). */
-export function inkOn(colour: string | undefined): string {
+export function textColorOn(color: string | undefined): string {
   const [r = 0, g = 0, b = 0] =
-    (colour ?? '').match(/[\da-f]{2}/gi)?.map((part) => Number.parseInt(part, 16)) ?? [];
+    (color ?? '').match(/[\da-f]{2}/gi)?.map((part) => Number.parseInt(part, 16)) ?? [];
   return r * 0.299 + g * 0.587 + b * 0.114 > 150 ? '#171b22' : '#ffffff';
 }
 

@@ -1,10 +1,10 @@
 import { toTime } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
-import { isPlain, keyOf, placesOf } from './axis.ts';
+import { axisValuesOf, isIdentifierColumn, keyOf } from './axis.ts';
 import { isFaded } from './barOption.ts';
 import {
   amountOf,
-  colourIndexes,
+  colorIndexes,
   encoded,
   formatted,
   isTime,
@@ -22,7 +22,7 @@ import {
   legendOption,
   niceStep,
   type Option,
-  tip,
+  tooltipHtml,
   tooltipStyle,
 } from './option.ts';
 
@@ -33,22 +33,22 @@ const UNNAMED = '\u00a0';
 const PIECE_PX = 56;
 
 /** Splits the value range into labeled color steps. If `brief`, only the first and last are labeled. */
-export function pieces(values: number[], colours: string[], write: (value: number) => string, brief = false) {
+export function pieces(values: number[], colors: string[], write: (value: number) => string, brief = false) {
   const min = values.reduce((a, b) => Math.min(a, b), Infinity);
   const max = values.reduce((a, b) => Math.max(a, b), -Infinity);
   const step = niceStep(min, max, PIECES);
   const first = Math.floor(min / step) * step;
-  const count = Math.max(1, Math.min(colours.length, Math.ceil((max - first) / step + 1e-9)));
+  const count = Math.max(1, Math.min(colors.length, Math.ceil((max - first) / step + 1e-9)));
   return Array.from({ length: count }, (_, i) => {
     const from = Number((first + i * step).toPrecision(12));
     const last = i === count - 1;
     const named = !brief || last || i === 0;
-    const colour = colours[count === 1 ? 3 : Math.round((i * (colours.length - 1)) / (count - 1))];
+    const color = colors[count === 1 ? 3 : Math.round((i * (colors.length - 1)) / (count - 1))];
     return {
       gte: from,
       ...(last ? {} : { lt: Number((first + (i + 1) * step).toPrecision(12)) }),
       label: named ? write(from) + (last && max > from && count > 1 ? '+' : '') : UNNAMED,
-      color: colour,
+      color,
     };
   });
 }
@@ -72,8 +72,8 @@ export const legendOfPieces = (t: Tokens, steps: ReturnType<typeof pieces>) => (
 export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Option {
   const e = encoded(spec, data);
   const y = e.y[0] ?? 0;
-  const xs = placesOf([data], e.x);
-  const ys = placesOf([data], y);
+  const xs = axisValuesOf([data], e.x);
+  const ys = axisValuesOf([data], y);
   const xAt = new Map(xs.map(({ key }, i) => [key, i]));
   const yAt = new Map(ys.map(({ key }, i) => [key, i]));
   const cells = data.rows
@@ -90,20 +90,20 @@ export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Opt
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
         const row = data.rows[p.data.row] ?? [];
-        return tip(`${labelOf(data, row, y)}, ${labelOf(data, row, e.x)}`, [
+        return tooltipHtml(`${labelOf(data, row, y)}, ${labelOf(data, row, e.x)}`, [
           `${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`,
         ]);
       },
     },
     xAxis: {
       type: 'category',
-      data: xs.map((place) => place.label),
+      data: xs.map((axisValue) => axisValue.label),
       ...axisStyle(t),
       axisLine: { show: false },
     },
     yAxis: {
       type: 'category',
-      data: ys.map((place) => place.label),
+      data: ys.map((axisValue) => axisValue.label),
       inverse: true,
       ...axisStyle(t),
       axisLine: { show: false },
@@ -147,7 +147,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
   const time = isTime(data, e.x);
   const sizeOf = pointSizes(data, e.size);
   const shown = seriesOf(data, { ...e, y: [y] });
-  const colours = colourIndexes(
+  const colors = colorIndexes(
     shown.map((s) => s.name),
     e.series >= 0,
     t.cat.length,
@@ -162,7 +162,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
     axisLabel: {
       ...axisStyle(t).axisLabel,
       formatter: (v: number) =>
-        isPlain(data, at)
+        isIdentifierColumn(data, at)
           ? String(v)
           : formatted(at === y || !spec.format ? spec : { ...spec, format: {} }, v, true),
     },
@@ -175,12 +175,13 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
         const row = data.rows[p.data.row] ?? [];
-        return tip(
+        return tooltipHtml(
           labelOf(data, row, e.label >= 0 ? e.label : e.x),
           [e.x, y, e.size]
             .filter((at) => at >= 0)
             .map(
-              (at) => `${measureName(data, at)}: ${(isPlain(data, at) ? labelOf : amountOf)(data, row, at)}`,
+              (at) =>
+                `${measureName(data, at)}: ${(isIdentifierColumn(data, at) ? labelOf : amountOf)(data, row, at)}`,
             ),
         );
       },
@@ -205,7 +206,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
           symbolSize: sizeOf(cells),
         };
       }),
-      itemStyle: { color: t.cat[colours[i] ?? 0], opacity: 0.7 },
+      itemStyle: { color: t.cat[colors[i] ?? 0], opacity: 0.7 },
       cursor: spec.crossFilter ? 'pointer' : 'default',
     })),
   };
@@ -228,7 +229,7 @@ export function pieOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
   const list = slices(data, e.x, e.y[0] ?? -1);
-  const colours = colourIndexes(
+  const colors = colorIndexes(
     list.map((s) => s.name),
     e.series >= 0,
     t.cat.length,
@@ -239,7 +240,7 @@ export function pieOption(input: ChartInput): Option {
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { name: string; value: number }) =>
-        tip(p.name, [`${withUnit(spec, p.value)}, ${((p.value / sum) * 100).toFixed(1)}%`]),
+        tooltipHtml(p.name, [`${withUnit(spec, p.value)}, ${((p.value / sum) * 100).toFixed(1)}%`]),
     },
     series: [
       {
@@ -261,7 +262,7 @@ export function pieOption(input: ChartInput): Option {
         data: list.map((s, i) => ({
           ...s,
           itemStyle: {
-            color: s.row < 0 ? t['line-2'] : t.cat[colours[i] ?? 0],
+            color: s.row < 0 ? t['line-2'] : t.cat[colors[i] ?? 0],
             borderColor: t.surface,
             borderWidth: 1,
             opacity: isFaded(input, data.rows[s.row] ?? []) ? 0.35 : 1,

@@ -1,5 +1,5 @@
 import type { ChartSpec } from '../../api/types.ts';
-import { keyOf, placesOf } from './axis.ts';
+import { axisValuesOf, keyOf } from './axis.ts';
 import { columnAt, encoded, measureName, measureText, type ResultData } from './data.ts';
 
 /** The formatted headers and cells of a pivot table. */
@@ -25,8 +25,12 @@ export function pivotMeasures(spec: ChartSpec, data: ResultData): number[] {
 /** Each combination of row headers, in order, with the indexes of its rows in `data`. */
 export function pivotRows(spec: ChartSpec, data: ResultData) {
   const headers = pivotHeaders(spec, data).map((at) => {
-    const places = placesOf([data], at);
-    return { at, places, ranks: new Map(places.map((place, rank) => [place.key, rank])) };
+    const axisValues = axisValuesOf([data], at);
+    return {
+      at,
+      places: axisValues,
+      ranks: new Map(axisValues.map((axisValue, rank) => [axisValue.key, rank])),
+    };
   });
   const rows = new Map<string, { key: string; ranks: number[]; labels: string[]; members: number[] }>();
   data.rows.forEach((cells, i) => {
@@ -45,8 +49,8 @@ export function pivotRows(spec: ChartSpec, data: ResultData) {
 export function pivot(spec: ChartSpec, data: ResultData): Pivot {
   const { x } = encoded(spec, data);
   const measures = pivotMeasures(spec, data);
-  const places = placesOf([data], x);
-  const columns = places.flatMap(({ key, label }) =>
+  const axisValues = axisValuesOf([data], x);
+  const columns = axisValues.flatMap(({ key, label }) =>
     measures.map((at) => ({
       key: `${at} ${key}`,
       label: measures.length > 1 ? `${label}: ${measureName(data, at)}` : label,
@@ -54,8 +58,8 @@ export function pivot(spec: ChartSpec, data: ResultData): Pivot {
   );
   const rows = pivotRows(spec, data).map(({ key, labels, members }) => {
     const byColumn = new Map(members.map((i) => [keyOf(data, data.rows[i] ?? [], x), data.rows[i]]));
-    const cells = places.flatMap((place) => {
-      const row = byColumn.get(place.key);
+    const cells = axisValues.flatMap((axisValue) => {
+      const row = byColumn.get(axisValue.key);
       return measures.map((at) => (row ? measureText(spec, row, at) : ''));
     });
     return { key, labels, cells };

@@ -4,10 +4,10 @@ import { barsThatFit } from './barOption.ts';
 import { columnAt, type ResultData } from './data.ts';
 import {
   byColumns,
-  type Draft,
-  draftOf,
   groupsOf,
+  initialState,
   namesOf,
+  type PlanState,
   resultOf,
   retain,
   type Viewport,
@@ -42,23 +42,23 @@ export const limitsCategories = (type: ChartSpec['type']) => type in CATEGORIES;
  * server-rendered pages all render its result.
  */
 export function planChart(spec: ChartSpec, data: ResultData, viewport: Viewport = {}): ChartPlan {
-  const draft = draftOf(spec, data);
-  applyLimits(draft, viewport);
-  reportSqlLimit(draft);
+  const state = initialState(spec, data);
+  applyLimits(state, viewport);
+  reportSqlLimit(state);
   const planner = PLANNERS[spec.type];
   if (planner) {
-    const shown = planner(draft, viewport);
+    const shown = planner(state, viewport);
     const { y = [], values = [] } = spec.encoding ?? {};
     const missing = [...y, ...values]
       .map((name) => columnAt(data, name))
       .filter((at) => at >= 0 && !shown.includes(at));
-    if (missing.length > 0) draft.notices.push(`Not shown: ${namesOf(draft, missing)}.`);
+    if (missing.length > 0) state.notices.push(`Not shown: ${namesOf(state, missing)}.`);
   }
   return {
-    spec: draft.spec,
-    data: resultOf(draft),
-    sourceRows: draft.rows.map((row) => row.source),
-    notices: draft.notices,
+    spec: state.spec,
+    data: resultOf(state),
+    sourceRows: state.rows.map((row) => row.source),
+    notices: state.notices,
   };
 }
 
@@ -70,33 +70,33 @@ function firstRows(shown: number, { rows, truncated, totalRows }: ResultData): s
 }
 
 /** Applies the chart's `limit` and the space that it has, and reports the limit of the request. */
-function applyLimits(draft: Draft, viewport: Viewport) {
-  const { spec, data, e } = draft;
+function applyLimits(state: PlanState, viewport: Viewport) {
+  const { spec, data, e } = state;
   // A pie sums the slices beyond its limit.
   const limit = spec.type === 'Pie' ? Infinity : (spec.limit ?? Infinity);
   const noun = CATEGORIES[spec.type];
   if (!noun) {
     const rowsMax = spec.type === 'Table' ? (viewport.rowsMax ?? Infinity) : Infinity;
-    draft.rows = draft.rows.slice(0, Math.min(limit, rowsMax));
-    if (data.truncated || draft.rows.length < data.rows.length)
-      draft.notices.push(firstRows(draft.rows.length, data));
+    state.rows = state.rows.slice(0, Math.min(limit, rowsMax));
+    if (data.truncated || state.rows.length < data.rows.length)
+      state.notices.push(firstRows(state.rows.length, data));
     return;
   }
   const max = Math.min(limit, spec.type === 'Bar' ? barsThatFit(spec, data, viewport) : Infinity);
-  const categories = max < data.rows.length ? groupsOf(draft.rows, byColumns(e.x)) : [];
+  const categories = max < data.rows.length ? groupsOf(state.rows, byColumns(e.x)) : [];
   const isCut = categories.length > max;
-  if (isCut) retain(draft, categories.slice(0, max));
+  if (isCut) retain(state, categories.slice(0, max));
   // The number of categories in a truncated result is unknown, but that of its rows is exact.
-  if (data.truncated && draft.rows.every((row, i) => row.source === i)) {
-    draft.notices.push(firstRows(draft.rows.length, data));
+  if (data.truncated && state.rows.every((row, i) => row.source === i)) {
+    state.notices.push(firstRows(state.rows.length, data));
     return;
   }
-  if (data.truncated) draft.notices.push(firstRows(data.rows.length, data));
-  if (isCut) draft.notices.push(`Showing the first ${exact(max)} of ${exact(categories.length)} ${noun}.`);
+  if (data.truncated) state.notices.push(firstRows(data.rows.length, data));
+  if (isCut) state.notices.push(`Showing the first ${exact(max)} of ${exact(categories.length)} ${noun}.`);
 }
 
 /** A LIMIT in the query distorts shares and cuts through stacks and grids. */
-function reportSqlLimit({ spec, data, e, notices }: Draft) {
+function reportSqlLimit({ spec, data, e, notices }: PlanState) {
   const distorted =
     ['Pie', 'HeatMap', 'PivotTable'].includes(spec.type) || (limitsCategories(spec.type) && e.series >= 0);
   const limit = /\bLIMIT\s+(\d+)[\s;]*$/i.exec(spec.sql ?? '')?.[1];

@@ -20,7 +20,7 @@ export interface Viewport {
 }
 
 /** The working state of `planChart`. A step that removes or changes a row adds a notice. */
-export interface Draft {
+export interface PlanState {
   spec: ChartSpec;
   data: ResultData;
   e: Encoded;
@@ -28,7 +28,7 @@ export interface Draft {
   notices: string[];
 }
 
-export const draftOf = (spec: ChartSpec, data: ResultData): Draft => ({
+export const initialState = (spec: ChartSpec, data: ResultData): PlanState => ({
   spec,
   data,
   e: encoded(spec, data),
@@ -37,17 +37,17 @@ export const draftOf = (spec: ChartSpec, data: ResultData): Draft => ({
 });
 
 /** The current rows as a result. */
-export const resultOf = (draft: Draft): ResultData => ({
-  ...draft.data,
-  rows: draft.rows.map((row) => row.cells),
+export const resultOf = (state: PlanState): ResultData => ({
+  ...state.data,
+  rows: state.rows.map((row) => row.cells),
 });
 
 export const counted = (count: number, noun: string) => `${exact(count)} ${noun}${count === 1 ? '' : 's'}`;
 
-export const namesOf = (draft: Draft, columns: number[]) =>
+export const namesOf = (state: PlanState, columns: number[]) =>
   [...new Set(columns)]
     .filter((at) => at >= 0)
-    .map((at) => measureName(draft.data, at))
+    .map((at) => measureName(state.data, at))
     .join(', ');
 
 /** Identifies the mark, category or series that a row belongs to. */
@@ -73,9 +73,9 @@ export function groupsOf(rows: PlanRow[], keyOf: KeyOf): Group[] {
 }
 
 /** Retains the rows of `groups`, in their original order. */
-export function retain(draft: Draft, groups: Group[]) {
+export function retain(state: PlanState, groups: Group[]) {
   const retained = new Set(groups.flat());
-  draft.rows = draft.rows.filter((row) => retained.has(row));
+  state.rows = state.rows.filter((row) => retained.has(row));
 }
 
 /** The sum as in SQL: null when there is no number. */
@@ -94,56 +94,56 @@ export function summed(group: Group, measures: number[]): PlanRow {
 }
 
 /** Removes the rows that a chart cannot render. `reason` completes "3 rows not shown: …". */
-export function omit(draft: Draft, isOmitted: (cells: unknown[]) => boolean, reason: string) {
-  const rest = draft.rows.filter((row) => !isOmitted(row.cells));
-  if (rest.length === draft.rows.length) return;
-  draft.notices.push(`${counted(draft.rows.length - rest.length, 'row')} not shown: ${reason}.`);
-  draft.rows = rest;
+export function omit(state: PlanState, isOmitted: (cells: unknown[]) => boolean, reason: string) {
+  const rest = state.rows.filter((row) => !isOmitted(row.cells));
+  if (rest.length === state.rows.length) return;
+  state.notices.push(`${counted(state.rows.length - rest.length, 'row')} not shown: ${reason}.`);
+  state.rows = rest;
 }
 
 /** Removes the rows that lack a number in one of `columns`. */
-export function requireNumbers(draft: Draft, columns: number[]) {
+export function requireNumbers(state: PlanState, columns: number[]) {
   for (const at of columns) {
-    const reason = at < 0 ? 'no numeric column' : `${namesOf(draft, [at])} is null or not a number`;
-    omit(draft, (cells) => numberAt(cells, at) === null, reason);
+    const reason = at < 0 ? 'no numeric column' : `${namesOf(state, [at])} is null or not a number`;
+    omit(state, (cells) => numberAt(cells, at) === null, reason);
   }
 }
 
 /** Reports NaN, infinity and strings in measures, which a chart renders like null. */
-export function reportNonNumbers(draft: Draft, measures: number[]) {
+export function reportNonNumbers(state: PlanState, measures: number[]) {
   for (const at of measures) {
-    const count = draft.rows.filter(({ cells }) => cells[at] != null && numberAt(cells, at) === null).length;
+    const count = state.rows.filter(({ cells }) => cells[at] != null && numberAt(cells, at) === null).length;
     if (count > 0)
-      draft.notices.push(
-        `${counted(count, 'value')} of ${namesOf(draft, [at])} not shown: not a finite number.`,
+      state.notices.push(
+        `${counted(count, 'value')} of ${namesOf(state, [at])} not shown: not a finite number.`,
       );
   }
 }
 
 /** Adds up the rows of one mark. Only for charts that present their values as parts of a sum. */
-export function sumDuplicates(draft: Draft, keyOf: KeyOf, dimensions: number[], measures: number[]) {
+export function sumDuplicates(state: PlanState, keyOf: KeyOf, dimensions: number[], measures: number[]) {
   if (measures.some((at) => dimensions.includes(at))) {
     // The sum would overwrite the key.
-    refuseDuplicates(draft, keyOf, dimensions, measures);
+    refuseDuplicates(state, keyOf, dimensions, measures);
     return;
   }
-  const groups = groupsOf(draft.rows, keyOf);
-  if (groups.length === draft.rows.length) return;
-  draft.notices.push(`Rows with the same ${namesOf(draft, dimensions)} are added up.`);
-  draft.rows = groups.map((group) => summed(group, measures));
+  const groups = groupsOf(state.rows, keyOf);
+  if (groups.length === state.rows.length) return;
+  state.notices.push(`Rows with the same ${namesOf(state, dimensions)} are added up.`);
+  state.rows = groups.map((group) => summed(group, measures));
 }
 
 /**
  * Blanks each mark whose rows disagree. Only the query can combine them: a sum is wrong for averages, distinct
  * counts and the totals of CUBE. The measures of such a mark become the string "2 rows".
  */
-export function refuseDuplicates(draft: Draft, keyOf: KeyOf, dimensions: number[], measures: number[]) {
-  const groups = groupsOf(draft.rows, keyOf);
-  if (groups.length === draft.rows.length) return;
+export function refuseDuplicates(state: PlanState, keyOf: KeyOf, dimensions: number[], measures: number[]) {
+  const groups = groupsOf(state.rows, keyOf);
+  if (groups.length === state.rows.length) return;
   const valuesOf = byColumns(...measures);
   let conflicting = 0;
   let repeated = 0;
-  draft.rows = groups.map((group) => {
+  state.rows = groups.map((group) => {
     const [{ cells, source }] = group;
     if (group.length === 1 || group.every((row) => valuesOf(row.cells) === valuesOf(cells))) {
       repeated += group.length - 1;
@@ -154,13 +154,13 @@ export function refuseDuplicates(draft: Draft, keyOf: KeyOf, dimensions: number[
       measures.includes(at) && !dimensions.includes(at) ? counted(group.length, 'row') : cell;
     return { cells: cells.map(blank), source };
   });
-  const names = namesOf(draft, dimensions);
+  const names = namesOf(state, dimensions);
   if (conflicting > 0)
-    draft.notices.push(
+    state.notices.push(
       `${counted(conflicting, 'row')} not shown: different values for the same ${names}. Aggregate them in the query.`,
     );
   if (repeated > 0)
-    draft.notices.push(`${counted(repeated, 'row')} not shown: the same ${names} and value as another row.`);
+    state.notices.push(`${counted(repeated, 'row')} not shown: the same ${names} and value as another row.`);
 }
 
 /** The groups with the largest absolute total first. */
@@ -174,23 +174,23 @@ export function bySize(groups: Group[], measure: number): Group[] {
 }
 
 /** Retains the `max` largest groups. `plural` names them in the notice. */
-export function retainLargest(draft: Draft, keyOf: KeyOf, measure: number, max: number, plural: string) {
-  const groups = groupsOf(draft.rows, keyOf);
+export function retainLargest(state: PlanState, keyOf: KeyOf, measure: number, max: number, plural: string) {
+  const groups = groupsOf(state.rows, keyOf);
   if (groups.length <= max) return;
-  retain(draft, bySize(groups, measure).slice(0, max));
-  draft.notices.push(`Showing the largest ${exact(max)} of ${exact(groups.length)} ${plural}.`);
+  retain(state, bySize(groups, measure).slice(0, max));
+  state.notices.push(`Showing the largest ${exact(max)} of ${exact(groups.length)} ${plural}.`);
 }
 
 /** Renames all but the `max` - 1 largest values of a column to Other. Returns how many, of how many. */
-export function renameToOther(draft: Draft, column: number, measure: number, max: number): string | null {
-  const groups = groupsOf(draft.rows, byColumns(column));
+export function renameToOther(state: PlanState, column: number, measure: number, max: number): string | null {
+  const groups = groupsOf(state.rows, byColumns(column));
   if (groups.length <= max || column === measure) return null;
   const rest = bySize(groups, measure).slice(max - 1);
   const renamed = new Set(rest.flat());
-  const taken = draft.rows.some((row) => row.cells[column] === 'Other' && !renamed.has(row));
+  const taken = state.rows.some((row) => row.cells[column] === 'Other' && !renamed.has(row));
   const other = taken ? `Other (${rest.length})` : 'Other';
-  draft.data = { ...draft.data, other };
-  draft.rows = draft.rows.map((row) =>
+  state.data = { ...state.data, other };
+  state.rows = state.rows.map((row) =>
     renamed.has(row)
       ? { cells: row.cells.map((cell, at) => (at === column ? other : cell)), source: -1 }
       : row,

@@ -3,7 +3,7 @@ import { Link } from 'wouter';
 import type { ChartSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { lookOf, shapeOf, suggest } from '../builder/kinds.ts';
+import { appearanceOf, shapeOf, suggestKind } from '../builder/kinds.ts';
 import { useAddToDashboard, useDashboards } from '../builder/save.ts';
 import { useSession } from '../session/session.ts';
 import type { RunResult } from './runs.ts';
@@ -14,29 +14,29 @@ const SHOWN = 8;
 /** The chart that suits a result best. */
 function chartOf(result: RunResult, title: string): ChartSpec {
   const shape = shapeOf(result.columns);
-  return { name: 'chart', title, sql: result.statement, ...lookOf(suggest(shape), shape) };
+  return { name: 'chart', title, sql: result.statement, ...appearanceOf(suggestKind(shape), shape) };
 }
 
 interface AddToDashboardProps {
   result: RunResult;
   title: string;
   /** The chart currently displayed, if any. */
-  drawn: ChartSpec | null;
+  displayedChart: ChartSpec | null;
 }
 
 /** Lists dashboards; a click adds a chart of the result to that dashboard. */
-export function AddToDashboard({ result, title, drawn }: AddToDashboardProps) {
+export function AddToDashboard({ result, title, displayedChart }: AddToDashboardProps) {
   const dashboards = useDashboards();
   const session = useSession();
   const add = useAddToDashboard();
-  const chart = drawn ? { ...drawn, sql: result.statement } : chartOf(result, title);
-  const put = useMutation({
+  const chart = displayedChart ? { ...displayedChart, sql: result.statement } : chartOf(result, title);
+  const addChart = useMutation({
     mutationFn: (target: Parameters<typeof add>[1]) => add(chart, target),
   });
-  if (put.data) {
+  if (addChart.data) {
     return (
       <p className="note" role="status">
-        Added. <Link href={`/d/${encodeURIComponent(put.data)}`}>Open the dashboard</Link>
+        Added. <Link href={`/d/${encodeURIComponent(addChart.data)}`}>Open the dashboard</Link>
       </p>
     );
   }
@@ -52,20 +52,20 @@ export function AddToDashboard({ result, title, drawn }: AddToDashboardProps) {
         <button
           key={dashboard.slug}
           type="button"
-          disabled={put.isPending}
-          onClick={() => put.mutate({ slug: dashboard.slug })}
+          disabled={addChart.isPending}
+          onClick={() => addChart.mutate({ slug: dashboard.slug })}
         >
           <span className="ell">{dashboard.title}</span>
         </button>
       ))}
       <button
         type="button"
-        disabled={put.isPending}
-        onClick={() => put.mutate({ title: chart.title || title })}
+        disabled={addChart.isPending}
+        onClick={() => addChart.mutate({ title: chart.title || title })}
       >
         New dashboard
       </button>
-      {put.error && <ErrorNote error={put.error} />}
+      {addChart.error && <ErrorNote error={addChart.error} />}
     </div>
   );
 }

@@ -26,23 +26,23 @@ interface ConsolePageProps {
 }
 
 /** The SQL console with the tabs of the current user. */
-export function ConsolePage(place: ConsolePageProps) {
+export function ConsolePage(props: ConsolePageProps) {
   const session = useSession();
   if (!session.data) return <Loading />;
-  return <Console key={session.data.principal} person={session.data.principal} {...place} />;
+  return <Console key={session.data.principal} user={session.data.principal} {...props} />;
 }
 
 /** Selects the tab of a saved query, opening a new tab if necessary. */
 const openSaved = (state: TabsState, query: SavedQuery): TabsState => {
-  const tab = state.tabs.find((one) => one.savedQuery === query.id);
+  const tab = state.tabs.find((item) => item.savedQuery === query.id);
   return tab ? { ...state, last: tab.id } : addTab(state, query.sql, query);
 };
 
 /** The console layout: schema tree, tabs, editor and results. */
-function Console({ person, tab: id, saved }: ConsolePageProps & { person: string }) {
-  const { state, tab, ready, change, go, close } = useTabs(person, saved ? undefined : (id ?? ''));
+function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) {
+  const { state, tab, ready, change, go, close } = useTabs(user, saved ? undefined : (id ?? ''));
   const [dialog, setDialog] = useState<'history' | 'saved' | null>(null);
-  const named = useQuery({
+  const linkedQuery = useQuery({
     queryKey: ['saved-query', saved],
     queryFn: () => loadSavedQuery(saved ?? ''),
     enabled: saved !== undefined,
@@ -50,8 +50,8 @@ function Console({ person, tab: id, saved }: ConsolePageProps & { person: string
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: open the saved query once, when it has loaded.
   useEffect(() => {
-    if (ready && named.data) go((old) => openSaved(old, named.data));
-  }, [ready, named.data]);
+    if (ready && linkedQuery.data) go((old) => openSaved(old, linkedQuery.data));
+  }, [ready, linkedQuery.data]);
   const editor = useRef<EditorHandle>(null);
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
   useEffect(() => {
@@ -60,11 +60,11 @@ function Console({ person, tab: id, saved }: ConsolePageProps & { person: string
   useHotkeys([
     {
       keys: '/',
-      does: 'Find a table or column',
+      description: 'Find a table or column',
       run: () => document.querySelector<HTMLElement>('.schema-find')?.focus(),
     },
-    { keys: 'e', does: 'Go to the editor', run: () => editor.current?.focus() },
-    { keys: 't', does: 'New query', run: () => go((old) => addTab(old, '')) },
+    { keys: 'e', description: 'Go to the editor', run: () => editor.current?.focus() },
+    { keys: 't', description: 'New query', run: () => go((old) => addTab(old, '')) },
   ]);
 
   return (
@@ -97,7 +97,7 @@ function Console({ person, tab: id, saved }: ConsolePageProps & { person: string
             onClose={close}
             onNew={() => go((old) => addTab(old, ''))}
           />
-          {named.error && <ErrorNote error={named.error} />}
+          {linkedQuery.error && <ErrorNote error={linkedQuery.error} />}
           {tab && (
             <Workbench
               key={tab.id}

@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import type { Catalog, ErrorDetail } from '../../api/types.ts';
-import { createEditor, type EditorCalls, insertText, setCatalog, showError } from './editorSetup.ts';
+import { createEditor, type EditorCallbacks, insertText, setCatalog, showError } from './editorSetup.ts';
 
 export interface EditorHandle {
   insert: (text: string) => void;
@@ -9,7 +9,7 @@ export interface EditorHandle {
   focus: () => void;
 }
 
-interface EditorProps extends EditorCalls {
+interface EditorProps extends EditorCallbacks {
   /** The initial text. Later changes to this prop are ignored. */
   initial: string;
   catalog: Catalog | undefined;
@@ -28,22 +28,22 @@ export function Editor({ initial, catalog, error, handle, ...calls }: EditorProp
   // biome-ignore lint/correctness/useExhaustiveDependencies: created once; the effects below apply updates.
   useEffect(() => {
     if (!box.current) return;
-    const made = createEditor(box.current, initial, catalog, {
+    const editor = createEditor(box.current, initial, catalog, {
       change: (text) => current.current.change(text),
       select: (text) => current.current.select?.(text),
       run: () => current.current.run(),
       cancel: () => current.current.cancel(),
     });
-    view.current = made;
+    view.current = editor;
     handle.current = {
-      insert: (text) => insertText(made, text),
-      replace: (text) => made.dispatch({ changes: { from: 0, to: made.state.doc.length, insert: text } }),
-      focus: () => made.focus(),
+      insert: (text) => insertText(editor, text),
+      replace: (text) => editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: text } }),
+      focus: () => editor.focus(),
     };
-    made.focus();
+    editor.focus();
     return () => {
       handle.current = null;
-      made.destroy();
+      editor.destroy();
     };
   }, []);
 

@@ -1,14 +1,14 @@
 import { useMutation } from '@tanstack/react-query';
-import { exportedFile, exportQuery } from '../../api/index.ts';
+import { exportFileUrl, exportQuery } from '../../api/index.ts';
 import type { ExportFormat } from '../../api/types.ts';
 import { Download } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { selectedCluster } from './cluster.ts';
-import { delimited, download, everyRow } from './export.ts';
+import { delimited, download, loadAllRows } from './export.ts';
 import type { RunResult } from './runs.ts';
 
 /** Larger results are exported by a worker, because the browser would have to hold all rows in memory. */
-const ROWS_HERE_MAX = 50_000;
+const BROWSER_EXPORT_ROWS_MAX = 50_000;
 
 const FORMATS: { label: string; format: ExportFormat }[] = [
   { label: 'CSV', format: 'CSV' },
@@ -17,13 +17,13 @@ const FORMATS: { label: string; format: ExportFormat }[] = [
 ];
 
 async function save(result: RunResult, format: ExportFormat) {
-  if (format === 'CSV' && result.rowCount <= ROWS_HERE_MAX) {
-    download(`${result.status.id}.csv`, delimited(result.columns, await everyRow(result), ','));
+  if (format === 'CSV' && result.rowCount <= BROWSER_EXPORT_ROWS_MAX) {
+    download(`${result.status.id}.csv`, delimited(result.columns, await loadAllRows(result), ','));
     return;
   }
   const cluster = selectedCluster();
   const job = await exportQuery({ sql: result.statement, format, ...(cluster && { cluster }) });
-  Object.assign(document.createElement('a'), { href: exportedFile(job.id), download: '' }).click();
+  Object.assign(document.createElement('a'), { href: exportFileUrl(job.id), download: '' }).click();
 }
 
 /** Saves the whole result as a file. Files that a worker writes are also listed under Activity, Jobs. */

@@ -7,7 +7,7 @@ import { Loading } from '../../ui/Loading.tsx';
 import { StateTag } from '../queries/StateTag.tsx';
 
 /** The number of queries to fetch. It exceeds `max` because duplicates and dashboard queries are removed. */
-const ASKED = 200;
+const FETCH_LIMIT = 200;
 
 /** Returns the latest run of each distinct statement that a user wrote. */
 export function recentStatements(queries: QueryStatus[], max: number): QueryStatus[] {
@@ -25,7 +25,11 @@ interface HistoryListProps {
 
 /** Lists recent statements; a click selects one. */
 export function HistoryList({ max, onChoose }: HistoryListProps) {
-  const queries = useQuery({ queryKey: ['queries', ASKED], queryFn: () => listQueries(ASKED), staleTime: 0 });
+  const queries = useQuery({
+    queryKey: ['queries', FETCH_LIMIT],
+    queryFn: () => listQueries(FETCH_LIMIT),
+    staleTime: 0,
+  });
   if (queries.error) return <ErrorNote error={queries.error} />;
   if (!queries.data) return <Loading lines={3} />;
   const recent = recentStatements(queries.data, max);

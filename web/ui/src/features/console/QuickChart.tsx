@@ -9,27 +9,27 @@ import type { RunResult } from './runs.ts';
 
 const TYPES: ChartType[] = ['TimeSeries', 'Line', 'Area', 'Bar', 'Histogram', 'Scatter', 'Pie'];
 const POINTS_MAX = 5000;
-const PICTURES = ['PNG', 'SVG'] as const;
+const IMAGE_FORMATS = ['PNG', 'SVG'] as const;
 
 /** Saves the chart as an image. The export code is loaded on first use. */
-const save = async (type: (typeof PICTURES)[number], chart: ChartSpec, data: ResultData) =>
+const save = async (type: (typeof IMAGE_FORMATS)[number], chart: ChartSpec, data: ResultData) =>
   (await import('../charts/files.ts')).saveChart(type, chart, data);
 
 /** Suggests a chart: a line for a time column, bars for a category, a scatter plot for two numbers. */
-export function guess(columns: ResultColumn[]): { type: ChartType; x: string; y: string } | null {
+export function suggestChart(columns: ResultColumn[]): { type: ChartType; x: string; y: string } | null {
   const numbers = columns.filter((c) => typeKind(c.type) === 'number');
   const time = columns.find((c) => typeKind(c.type) === 'time');
-  const word = columns.find((c) => ['text', 'boolean'].includes(typeKind(c.type)));
+  const category = columns.find((c) => ['text', 'boolean'].includes(typeKind(c.type)));
   const [first, second] = numbers;
   if (!first) return null;
   if (time) return { type: 'TimeSeries', x: time.name, y: first.name };
-  if (word) return { type: 'Bar', x: word.name, y: first.name };
+  if (category) return { type: 'Bar', x: category.name, y: first.name };
   return second
     ? { type: 'Scatter', x: first.name, y: second.name }
     : { type: 'Histogram', x: first.name, y: first.name };
 }
 
-const chartOf = ({ type, x, y }: NonNullable<ReturnType<typeof guess>>): ChartSpec => ({
+const chartOf = ({ type, x, y }: NonNullable<ReturnType<typeof suggestChart>>): ChartSpec => ({
   name: 'chart',
   title: `${y} by ${x}`,
   type,
@@ -39,14 +39,14 @@ const chartOf = ({ type, x, y }: NonNullable<ReturnType<typeof guess>>): ChartSp
 interface QuickChartProps {
   result: RunResult;
   /** Called with the chart that is displayed. */
-  onDraw: (chart: ChartSpec | null) => void;
+  onChartChange: (chart: ChartSpec | null) => void;
 }
 
 /** A chart of the current result, with selectors for its type and axes. */
-export function QuickChart({ result, onDraw }: QuickChartProps) {
-  const [choice, setChoice] = useState(() => guess(result.columns));
+export function QuickChart({ result, onChartChange }: QuickChartProps) {
+  const [choice, setChoice] = useState(() => suggestChart(result.columns));
   const spec = useMemo(() => choice && chartOf(choice), [choice]);
-  useEffect(() => onDraw(spec), [spec, onDraw]);
+  useEffect(() => onChartChange(spec), [spec, onChartChange]);
   if (!choice || !spec) return <p className="note mut">A chart requires a numeric column.</p>;
   const rows = result.rows.slice(0, POINTS_MAX);
   const cut = result.status.stats.truncated;
@@ -78,7 +78,7 @@ export function QuickChart({ result, onDraw }: QuickChartProps) {
           label="Download the chart"
           button={<Download size={14} aria-hidden="true" />}
           buttonClass="btn ghost small icon"
-          items={PICTURES.map((type) => ({ label: type, run: () => void save(type, spec, data) }))}
+          items={IMAGE_FORMATS.map((type) => ({ label: type, run: () => void save(type, spec, data) }))}
         />
       </div>
       <div className="quick-canvas">

@@ -119,8 +119,8 @@ export function ResultGrid({ result }: { result: RunResult }) {
         failCallback: () => void;
       }) => {
         try {
-          const inHand = p.endRow <= result.rows.length;
-          const rows = inHand
+          const isLoaded = p.endRow <= result.rows.length;
+          const rows = isLoaded
             ? result.rows.slice(p.startRow, p.endRow)
             : (await loadRows(result.status.id, p.startRow, p.endRow - p.startRow)).rows;
           p.successCallback(rows, result.rowCount);

@@ -2,7 +2,7 @@ import { lazy, Suspense, useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { WeirError } from '../../api/client.ts';
 import type { ChartSpec } from '../../api/types.ts';
-import { PROGRESS_MILLIS, QUIET_MILLIS, useAfter } from '../../ui/Delayed.tsx';
+import { LOADING_DELAY_MILLIS, PROGRESS_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { bytes, duration, exact, timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Copy } from '../../ui/icons.ts';
@@ -14,9 +14,9 @@ import { QueryProfile } from '../queries/QueryProfile.tsx';
 import { ExportMenu } from './ExportMenu.tsx';
 import { delimited } from './export.ts';
 import { HistoryList } from './HistoryList.tsx';
-import { announced, progressWords } from './progress.ts';
+import { progressAnnouncement, progressLabels } from './progress.ts';
 import { isRunning, type Run, type RunResult } from './runs.ts';
-import { stillHas } from './statements.ts';
+import { stillContains } from './statements.ts';
 
 const ResultGrid = lazy(() => import('./ResultGrid.tsx').then((m) => ({ default: m.ResultGrid })));
 const QuickChart = lazy(() => import('./QuickChart.tsx').then((m) => ({ default: m.QuickChart })));
@@ -42,9 +42,9 @@ interface ResultsProps {
 /** Shows the latest run: its progress, rows, chart and profile, or its error. */
 export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsProps) {
   const [tab, setTab] = useState<TabName>('rows');
-  const [drawn, setDrawn] = useState<ChartSpec | null>(null);
+  const [displayedChart, setDisplayedChart] = useState<ChartSpec | null>(null);
   const running = isRunning(run);
-  const slow = useAfter(running, QUIET_MILLIS);
+  const slow = useAfter(running, LOADING_DELAY_MILLIS);
   const result = run?.result;
   if (!run) {
     return (
@@ -76,9 +76,9 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
           </span>
         )}
         {result && (
-          <ResultFacts
+          <ResultSummary
             result={result}
-            edited={!stillHas(sql, result.sql.replace(/^EXPLAIN /, ''))}
+            edited={!stillContains(sql, result.sql.replace(/^EXPLAIN /, ''))}
             stale={failed || running}
           />
         )}
@@ -96,7 +96,11 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
             >
               {() => (
                 <Suspense fallback={<Loading lines={2} />}>
-                  <AddToDashboard result={result} title={title} drawn={tab === 'chart' ? drawn : null} />
+                  <AddToDashboard
+                    result={result}
+                    title={title}
+                    displayedChart={tab === 'chart' ? displayedChart : null}
+                  />
                 </Suspense>
               )}
             </Popover>
@@ -117,7 +121,9 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
           {result && (
             <Suspense fallback={<Loading label="Loading the grid" />}>
               {tab === 'rows' && <Rows result={result} />}
-              {tab === 'chart' && <QuickChart key={result.status.id} result={result} onDraw={setDrawn} />}
+              {tab === 'chart' && (
+                <QuickChart key={result.status.id} result={result} onChartChange={setDisplayedChart} />
+              )}
               {tab === 'profile' && <QueryProfile query={result.status} brief />}
             </Suspense>
           )}
@@ -145,7 +151,7 @@ function Rows({ result }: { result: RunResult }) {
   return <ResultGrid result={result} />;
 }
 
-function ResultFacts({ result, edited, stale }: { result: RunResult; edited: boolean; stale: boolean }) {
+function ResultSummary({ result, edited, stale }: { result: RunResult; edited: boolean; stale: boolean }) {
   const { stats } = result.status;
   const at = stats.tables.map((t) => t.committedEpochMillis).filter((t) => t != null);
   return (
@@ -199,17 +205,17 @@ function useElapsed(from: number): number {
 
 function Progress({ run, onCancel }: { run: Run; onCancel: () => void }) {
   const elapsed = useElapsed(run.startedAt);
-  const told = useAfter(true, PROGRESS_MILLIS);
+  const visible = useAfter(true, PROGRESS_DELAY_MILLIS);
   const { status } = run;
-  if (!status || !told) return null;
+  if (!status || !visible) return null;
   const { percent } = status.stats;
   return (
     <div className="progress-line" data-testid="progress">
       <span className="sr" role="status">
-        {announced(status)}
+        {progressAnnouncement(status)}
       </span>
       <span className="tn ell grow" aria-hidden="true">
-        {progressWords(status, elapsed).join(' · ')}
+        {progressLabels(status, elapsed).join(' · ')}
       </span>
       <CancelButton onCancel={onCancel} />
       <div

@@ -13,7 +13,7 @@ export const SAVED_KEY = ['saved-queries'];
 export const useSavedQueries = () => useQuery({ queryKey: SAVED_KEY, queryFn: listSavedQueries });
 
 /** Returns the shareable URL of a saved query. */
-export const savedAddress = (id: string) => `${window.location.origin}/sql/saved/${id}`;
+export const savedQueryUrl = (id: string) => `${window.location.origin}/sql/saved/${id}`;
 
 interface SaveQueryProps {
   tab: QueryTab;
@@ -24,7 +24,7 @@ interface SaveQueryProps {
 export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
   const client = useQueryClient();
   const saved = useSavedQueries().data?.find((query) => query.id === tab.savedQuery);
-  const again = useMutation({
+  const update = useMutation({
     mutationFn: (query: SavedQuery) =>
       putSavedQuery(query.id, { title: query.title, sql: tab.sql, shared: query.shared }),
     onSuccess: () => client.invalidateQueries({ queryKey: SAVED_KEY }),
@@ -34,9 +34,9 @@ export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
   useHotkeys([
     {
       keys: 'ctrl+s',
-      does: 'Save the query',
+      description: 'Save the query',
       run: () => {
-        if (own) changed && again.mutate(own);
+        if (own) changed && update.mutate(own);
         else document.querySelector<HTMLElement>('.save-query')?.click();
       },
       inInputs: true,
@@ -48,9 +48,9 @@ export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
         <button
           type="button"
           className="btn"
-          disabled={!changed || again.isPending}
+          disabled={!changed || update.isPending}
           title={`Save “${own.title}” (Ctrl S)`}
-          onClick={() => again.mutate(own)}
+          onClick={() => update.mutate(own)}
         >
           <Save size={14} aria-hidden="true" />
           {changed ? 'Save' : 'Saved'}
@@ -81,9 +81,9 @@ export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
           />
         )}
       </Popover>
-      {again.error && (
-        <span className="tag bad ell" role="alert" title={again.error.message}>
-          not saved: {again.error.message}
+      {update.error && (
+        <span className="tag bad ell" role="alert" title={update.error.message}>
+          not saved: {update.error.message}
         </span>
       )}
     </>

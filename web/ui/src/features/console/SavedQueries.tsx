@@ -9,7 +9,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ago, dateTime } from '../../ui/format.ts';
 import { Trash2 } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { SAVED_KEY, savedAddress, useSavedQueries } from './SaveQuery.tsx';
+import { SAVED_KEY, savedQueryUrl, useSavedQueries } from './SaveQuery.tsx';
 
 interface SavedQueriesProps {
   onChoose: (query: SavedQuery) => void;
@@ -90,7 +90,7 @@ function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void
       ) : (
         <span className="tag">shared</span>
       )}
-      <CopyButton text={savedAddress(query.id)} label={`Copy the link to ${query.title}`} />
+      <CopyButton text={savedQueryUrl(query.id)} label={`Copy the link to ${query.title}`} />
       {query.editable && (
         <button
           type="button"
@@ -104,11 +104,11 @@ function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void
       )}
       {deleting && (
         <DeleteDialog
-          what="saved query"
+          kind="saved query"
           title={query.title}
           hint="Tabs that were opened from it keep their text."
           remove={() => deleteSavedQuery(query.id)}
-          onGone={() => client.invalidateQueries({ queryKey: SAVED_KEY })}
+          onDeleted={() => client.invalidateQueries({ queryKey: SAVED_KEY })}
           onClose={() => setDeleting(false)}
         />
       )}

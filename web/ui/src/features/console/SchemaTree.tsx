@@ -15,7 +15,7 @@ import {
   Type,
 } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { quoted, tableName } from '../../ui/sql.ts';
+import { quoteIdentifier, tableName } from '../../ui/sql.ts';
 
 const KIND_ICONS = { number: Hash, time: Clock, text: Type, boolean: ToggleLeft, other: Type };
 
@@ -50,7 +50,7 @@ export function visibleNodes(catalog: Catalog, open: ReadonlySet<string>, search
       detail: String(ns.tables.length),
       icon: Folder,
       open: nsOpen,
-      inserts: quoted(ns.name),
+      inserts: quoteIdentifier(ns.name),
     });
     if (!nsOpen) continue;
     for (const table of tables) nodes.push(...tableNodes(ns.name, table, open, wanted));
@@ -87,7 +87,7 @@ function tableNodes(
       detail: column.type.toLowerCase(),
       icon: column.key ? Key : KIND_ICONS[typeKind(column.type)],
       open: null,
-      inserts: quoted(column.name),
+      inserts: quoteIdentifier(column.name),
     })),
   ];
 }

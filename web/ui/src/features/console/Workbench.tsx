@@ -59,8 +59,13 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
   useFreshCatalog(run?.result?.status.statementKind, run?.result?.status.id);
   const cancel = () => void cancelRun(tab.id);
   useHotkeys([
-    { keys: 'ctrl+Enter', does: 'Run, or run the selection', run: () => start(chosen), inInputs: true },
-    { keys: 'ctrl+.', does: 'Cancel query', run: cancel, inInputs: true },
+    {
+      keys: 'ctrl+Enter',
+      description: 'Run, or run the selection',
+      run: () => start(chosen),
+      inInputs: true,
+    },
+    { keys: 'ctrl+.', description: 'Cancel query', run: cancel, inInputs: true },
   ]);
   const failed = run?.sql === tab.sql ? underlined(run.error) : null;
   const invalid = description.state === 'invalid' ? underlined(description.error) : null;
@@ -160,10 +165,10 @@ function useFreshCatalog(kind: string | null | undefined, queryId: string | unde
 
 /** Returns the same object for equal errors, so that the editor underlines each error only once. */
 function useStable(error: ErrorDetail | null): ErrorDetail | null {
-  const kept = useRef(error);
+  const stable = useRef(error);
   const key = (e: ErrorDetail | null) => e && `${e.code}:${e.line}:${e.column}:${e.message}`;
-  if (key(kept.current) !== key(error)) kept.current = error;
-  return kept.current;
+  if (key(stable.current) !== key(error)) stable.current = error;
+  return stable.current;
 }
 
 function Validity({ description }: { description: Description }) {

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import type { Catalog, QueryStatus } from '../../api/types.ts';
 import { delimited, field } from './export.ts';
 import { recentStatements } from './HistoryList.tsx';
-import { progressWords } from './progress.ts';
-import { guess } from './QuickChart.tsx';
+import { progressLabels } from './progress.ts';
+import { suggestChart } from './QuickChart.tsx';
 import { visibleNodes } from './SchemaTree.tsx';
 import singleStatements from './singleStatements.json';
-import { statementsOf, stillHas } from './statements.ts';
+import { statementsOf, stillContains } from './statements.ts';
 import {
   addTab,
   closeTab,
   editTab,
   linkTab,
   loadTabs,
+  markSent,
   mergeTabs,
   nameOf,
   saveTabs,
-  sentTab,
   type TabsState,
 } from './tabs.ts';
 
@@ -31,20 +31,20 @@ const status = (more: Partial<QueryStatus>): QueryStatus =>
 
 describe('progress', () => {
   it('should be described as text', () => {
-    expect(progressWords(status({}), 12_400).join(' · ')).toBe(
+    expect(progressLabels(status({}), 12_400).join(' · ')).toBe(
       '62% · 1,861,200 of 3,000,000 rows · 5.8 MB · 12.4 s elapsed, about 7.60 s left',
     );
-    expect(progressWords(status({ state: 'QUEUED' }), 900)[0]).toBe('Waiting for a free place');
+    expect(progressLabels(status({ state: 'QUEUED' }), 900)[0]).toBe('Waiting for a free place');
   });
 
   it('should not estimate the remaining time without progress', () => {
     const unknown = status({ stats: { ...status({}).stats, percent: -1, rowsTotal: 0, bytesReturned: 0 } });
-    expect(progressWords(unknown, 2000)).toEqual(['Running', '2.00 s elapsed']);
+    expect(progressLabels(unknown, 2000)).toEqual(['Running', '2.00 s elapsed']);
   });
 });
 
 describe('tabs', () => {
-  const one: TabsState = { tabs: [{ id: 'a', name: 'A', sql: '' }], last: 'a' };
+  const item: TabsState = { tabs: [{ id: 'a', name: 'A', sql: '' }], last: 'a' };
 
   it('should be named by comment or table', () => {
     expect(nameOf('-- Minutes lost\nSELECT 1', 'x')).toBe('Minutes lost');
@@ -53,12 +53,15 @@ describe('tabs', () => {
   });
 
   it('should open, edit and close', () => {
-    const two = addTab(one, 'SELECT 1 FROM t');
+    const two = addTab(item, 'SELECT 1 FROM t');
     expect(two.tabs).toHaveLength(2);
     expect(two.tabs.at(-1)?.id).toBe(two.last);
     expect(closeTab(two, two.last).last).toBe('a');
-    expect(closeTab(one, 'a').tabs).toHaveLength(1);
-    expect(editTab(one, 'a', 'SELECT * FROM u').tabs[0]).toMatchObject({ name: 'u', sql: 'SELECT * FROM u' });
+    expect(closeTab(item, 'a').tabs).toHaveLength(1);
+    expect(editTab(item, 'a', 'SELECT * FROM u').tabs[0]).toMatchObject({
+      name: 'u',
+      sql: 'SELECT * FROM u',
+    });
   });
 });
 
@@ -92,8 +95,8 @@ describe('tabs on the server', () => {
     const first = editTab({ tabs: [{ id: 'a', name: 'A', sql: '' }], last: 'a' }, 'a', 'SELECT 1');
     const sent = first.tabs[0];
     if (!sent) throw new Error('no tab');
-    expect(sentTab(first, sent).unsent).toEqual([]);
-    expect(sentTab(editTab(first, 'a', 'SELECT 12'), sent).unsent).toEqual(['a']);
+    expect(markSent(first, sent).unsent).toEqual([]);
+    expect(markSent(editTab(first, 'a', 'SELECT 12'), sent).unsent).toEqual(['a']);
   });
 
   it('should keep the name of a saved query', () => {
@@ -139,10 +142,10 @@ describe('statements', () => {
   });
 
   it('should detect edits since the last run', () => {
-    expect(stillHas('SELECT 1;\nSELECT 2', 'SELECT 2')).toBe(true);
-    expect(stillHas('SELECT * FROM (SELECT 1)', 'SELECT 1')).toBe(true);
-    expect(stillHas('SELECT 1 WHERE false', 'SELECT 1')).toBe(false);
-    expect(stillHas('SELECT 1', 'SELECT 1; SELECT 2')).toBe(false);
+    expect(stillContains('SELECT 1;\nSELECT 2', 'SELECT 2')).toBe(true);
+    expect(stillContains('SELECT * FROM (SELECT 1)', 'SELECT 1')).toBe(true);
+    expect(stillContains('SELECT 1 WHERE false', 'SELECT 1')).toBe(false);
+    expect(stillContains('SELECT 1', 'SELECT 1; SELECT 2')).toBe(false);
   });
 });
 
@@ -197,10 +200,10 @@ describe('results', () => {
 
   it('should suggest a chart by the kinds of columns', () => {
     const c = (name: string, type: string) => ({ name, type, nullable: true });
-    expect(guess([c('d', 'DATE'), c('n', 'BIGINT')])).toEqual({ type: 'TimeSeries', x: 'd', y: 'n' });
-    expect(guess([c('o', 'VARCHAR'), c('n', 'BIGINT')])?.type).toBe('Bar');
-    expect(guess([c('a', 'DOUBLE'), c('b', 'DOUBLE')])?.type).toBe('Scatter');
-    expect(guess([c('a', 'VARCHAR')])).toBeNull();
+    expect(suggestChart([c('d', 'DATE'), c('n', 'BIGINT')])).toEqual({ type: 'TimeSeries', x: 'd', y: 'n' });
+    expect(suggestChart([c('o', 'VARCHAR'), c('n', 'BIGINT')])?.type).toBe('Bar');
+    expect(suggestChart([c('a', 'DOUBLE'), c('b', 'DOUBLE')])?.type).toBe('Scatter');
+    expect(suggestChart([c('a', 'VARCHAR')])).toBeNull();
   });
 });
 

@@ -34,7 +34,7 @@ import { tags } from '@lezer/highlight';
 import type { Catalog, ErrorDetail } from '../../api/types.ts';
 import { FUNCTIONS, KEYWORDS } from '../../ui/sql.ts';
 
-const colours = HighlightStyle.define([
+const colors = HighlightStyle.define([
   { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: 'var(--code-kw)', fontWeight: '600' },
   { tag: [tags.string, tags.special(tags.string)], color: 'var(--code-str)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--code-num)' },
@@ -46,7 +46,7 @@ const colours = HighlightStyle.define([
 ]);
 
 /** The theme of all code editors. */
-export const look = EditorView.theme({
+export const editorTheme = EditorView.theme({
   '&': { height: '100%', fontSize: '12.5px', backgroundColor: 'var(--surface)', color: 'var(--text)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': {
@@ -140,7 +140,7 @@ const sqlLanguage = (catalog: Catalog | undefined) =>
     upperCaseKeywords: true,
   });
 
-export interface EditorCalls {
+export interface EditorCallbacks {
   change: (text: string) => void;
   /** Called with the selected text, or an empty string if nothing is selected. */
   select?: (text: string) => void;
@@ -149,7 +149,7 @@ export interface EditorCalls {
 }
 
 /** Wraps a callback as a command that always consumes its key. */
-const always = (run: () => void) => () => {
+const command = (run: () => void) => () => {
   run();
   return true;
 };
@@ -169,19 +169,19 @@ export function createEditor(
   parent: HTMLElement,
   text: string,
   catalog: Catalog | undefined,
-  calls: EditorCalls,
-  more: Extension = [],
+  callbacks: EditorCallbacks,
+  extensions: Extension = [],
 ): EditorView {
   const own = keymap.of([
     {
       key: 'Mod-Enter',
       run: (view) => {
         closeCompletion(view);
-        calls.run();
+        callbacks.run();
         return true;
       },
     },
-    { key: 'Ctrl-.', run: always(calls.cancel) },
+    { key: 'Ctrl-.', run: command(callbacks.cancel) },
     { key: 'Tab', run: complete },
     { key: 'Ctrl-m', run: toggleTabFocusMode },
   ]);
@@ -190,7 +190,7 @@ export function createEditor(
     state: EditorState.create({
       doc: text,
       extensions: [
-        more,
+        extensions,
         own,
         lineNumbers(),
         highlightActiveLine(),
@@ -202,8 +202,8 @@ export function createEditor(
         closeBrackets(),
         // Preselect no completion, so that Enter does not accept one by accident.
         autocompletion({ icons: false, selectOnOpen: false, interactionDelay: 0 }),
-        syntaxHighlighting(colours),
-        look,
+        syntaxHighlighting(colors),
+        editorTheme,
         linter(null),
         language.of(sqlLanguage(catalog)),
         placeholder('Write SQL. Ctrl+Space completes, Ctrl+Enter runs.'),
@@ -216,8 +216,8 @@ export function createEditor(
         ]),
         EditorView.contentAttributes.of({ 'aria-label': 'SQL editor. Ctrl+M lets Tab move the focus.' }),
         EditorView.updateListener.of((update) => {
-          if (update.docChanged) calls.change(update.state.doc.toString());
-          if (update.selectionSet || update.docChanged) calls.select?.(selectedText(update.view));
+          if (update.docChanged) callbacks.change(update.state.doc.toString());
+          if (update.selectionSet || update.docChanged) callbacks.select?.(selectedText(update.view));
         }),
       ],
     }),
@@ -229,7 +229,7 @@ export function setCatalog(view: EditorView, catalog: Catalog | undefined) {
 }
 
 /** Converts the position of a server error to an editor range, clamped to the text. */
-export function placeOf(
+export function errorRange(
   view: EditorView,
   error: Pick<ErrorDetail, 'line' | 'column' | 'length'>,
 ): { from: number; to: number } {
@@ -245,7 +245,7 @@ export function showError(view: EditorView, error: ErrorDetail | null) {
   const diagnostics: Diagnostic[] = [];
   if (error && error.line != null) {
     const message = error.hint ? `${error.message}\n${error.hint}` : error.message;
-    diagnostics.push({ ...placeOf(view, error), severity: 'error', message });
+    diagnostics.push({ ...errorRange(view, error), severity: 'error', message });
   }
   view.dispatch(setDiagnostics(view.state, diagnostics));
 }

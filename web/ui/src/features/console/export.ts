@@ -27,7 +27,7 @@ export function delimited(columns: ResultColumn[], rows: unknown[][], delimiter:
 }
 
 /** Returns all rows of a result, fetching those that are not loaded yet. */
-export async function everyRow(result: RunResult): Promise<unknown[][]> {
+export async function loadAllRows(result: RunResult): Promise<unknown[][]> {
   const rows = [...result.rows];
   while (rows.length < result.rowCount) {
     const page = await loadRows(result.status.id, rows.length, PAGE_ROWS);

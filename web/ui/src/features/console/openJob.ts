@@ -7,11 +7,11 @@ import { addTab, loadTabs, saveTabs } from './tabs.ts';
 /** Returns a function that opens the full result of a background statement in a new console tab. */
 export function useOpenJob() {
   const [, navigate] = useLocation();
-  const person = useSession().data?.principal ?? '';
+  const user = useSession().data?.principal ?? '';
   return async (id: string) => {
     const { sql } = await loadQuery(id);
-    const tabs = addTab(loadTabs(person), sql);
-    saveTabs(person, tabs);
+    const tabs = addTab(loadTabs(user), sql);
+    saveTabs(user, tabs);
     void openRun(tabs.last, sql, id);
     navigate(`/sql/${tabs.last}`);
   };

@@ -2,15 +2,15 @@ import type { QueryStatus } from '../../api/types.ts';
 import { bytes, duration, exact } from '../../ui/format.ts';
 
 /** Below this progress, the remaining time is not estimated. */
-const GUESS_FROM_PERCENT = 5;
+const ESTIMATE_FROM_PERCENT = 5;
 
 /** Describes the progress of a query: percentage, rows, bytes and elapsed time. */
-export function progressWords({ state, stats }: QueryStatus, elapsedMillis: number): string[] {
+export function progressLabels({ state, stats }: QueryStatus, elapsedMillis: number): string[] {
   if (state === 'QUEUED') return ['Queued', `${duration(elapsedMillis)} elapsed`];
   if (state === 'PLANNING') return ['Planning', `${duration(elapsedMillis)} elapsed`];
   const known = stats.percent >= 0;
-  const guess = stats.percent >= GUESS_FROM_PERCENT && stats.percent < 100;
-  const left = guess
+  const canEstimate = stats.percent >= ESTIMATE_FROM_PERCENT && stats.percent < 100;
+  const left = canEstimate
     ? `, about ${duration((elapsedMillis * (100 - stats.percent)) / stats.percent)} left`
     : '';
   // `bytesRead` is known only at the end, whereas `bytesReturned` is updated continuously.
@@ -24,7 +24,7 @@ export function progressWords({ state, stats }: QueryStatus, elapsedMillis: numb
 }
 
 /** Returns the progress for screen readers, in steps of 25%. */
-export function announced({ state, stats }: QueryStatus): string {
+export function progressAnnouncement({ state, stats }: QueryStatus): string {
   if (state !== 'RUNNING' || stats.percent < 0) return state.toLowerCase();
   return `${Math.floor(stats.percent / 25) * 25}% done`;
 }

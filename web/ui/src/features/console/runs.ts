@@ -83,8 +83,8 @@ async function loadResult(status: QueryStatus, sql: string, statement: string): 
  */
 export async function startRun(tab: string, sql: string, rowsMax: number, job = false) {
   const statements = statementsOf(sql);
-  const began = Symbol('run');
-  latest.set(tab, began);
+  const runId = Symbol('run');
+  latest.set(tab, runId);
   // A change of the selection in another tab must not move the rest of this script.
   let cluster = selectedCluster();
   for (const [i, statement] of statements.entries()) {
@@ -93,7 +93,7 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
       submitQuery({ sql: statement, rowsMax, ...(cluster && { cluster }), ...(job && { async: true }) });
     const warnings = (i > 0 && runs.get(tab)?.warnings) || [];
     await runOne(tab, { sql, startedAt: Date.now(), warnings, ...(part && { part }) }, statement, submit);
-    if (latest.get(tab) !== began || runs.get(tab)?.error !== undefined) return;
+    if (latest.get(tab) !== runId || runs.get(tab)?.error !== undefined) return;
     const result = runs.get(tab)?.result;
     if (result?.status.statementKind === 'USE CLUSTER') {
       cluster = String(result.rows[0]?.[0]);
@@ -111,9 +111,9 @@ export function openRun(tab: string, sql: string, id: string) {
 }
 
 /** Runs one statement. Resolves once its rows have loaded or it has failed. */
-async function runOne(tab: string, begun: Run, statement: string, start: () => Promise<QueryStatus>) {
+async function runOne(tab: string, initial: Run, statement: string, start: () => Promise<QueryStatus>) {
   const previous = runs.get(tab)?.result;
-  const run: Run = { ...begun, ...(previous && { result: previous }) };
+  const run: Run = { ...initial, ...(previous && { result: previous }) };
   set(tab, run);
   const current = () => runs.get(tab)?.startedAt === run.startedAt;
   const update = (change: Partial<Run>) => current() && set(tab, { ...(runs.get(tab) ?? run), ...change });

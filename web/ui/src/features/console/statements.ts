@@ -1,26 +1,26 @@
-import { sqlPieces } from '../../ui/sql.ts';
+import { tokenizeSql } from '../../ui/sql.ts';
 
 /** Splits a script at semicolons, except those in strings, quoted identifiers and comments. */
 export function statementsOf(sql: string): string[] {
   const statements: string[] = [];
   let current = '';
-  let said = false;
+  let hasCode = false;
   const end = () => {
-    if (said) statements.push(current.trim());
+    if (hasCode) statements.push(current.trim());
     current = '';
-    said = false;
+    hasCode = false;
   };
-  for (const { text, kind } of sqlPieces(sql)) {
+  for (const { text, kind } of tokenizeSql(sql)) {
     if (kind !== '' || text.startsWith('"')) {
       current += text;
-      said ||= kind !== 'co';
+      hasCode ||= kind !== 'co';
       continue;
     }
     const parts = text.split(';');
     for (const [i, part] of parts.entries()) {
       if (i > 0) end();
       current += part;
-      said ||= part.trim() !== '';
+      hasCode ||= part.trim() !== '';
     }
   }
   end();
@@ -28,9 +28,9 @@ export function statementsOf(sql: string): string[] {
 }
 
 /** Whether `sql` still contains the text that was run, as whole statements or as part of one. */
-export function stillHas(sql: string, ran: string): boolean {
+export function stillContains(sql: string, ran: string): boolean {
   const statements = statementsOf(sql);
-  return statementsOf(ran).every((one) =>
-    statements.some((statement) => statement === one || statement.indexOf(one) > 0),
+  return statementsOf(ran).every((item) =>
+    statements.some((statement) => statement === item || statement.indexOf(item) > 0),
   );
 }

@@ -19,7 +19,7 @@ export interface TabsState {
 
 const KEY = 'weir.console';
 /** Tabs are stored per user, so that users who share a browser do not see each other's. */
-const keyOf = (person: string) => `${KEY}.${person}`;
+const keyOf = (user: string) => `${KEY}.${user}`;
 const TABS_MAX = 40;
 const NAME_MAX = 32;
 
@@ -65,7 +65,7 @@ export function mergeTabs(local: TabsState, stored: ConsoleTab[]): TabsState {
 }
 
 /** Marks a tab as stored on the server, unless it was edited in the meantime. */
-export const sentTab = (state: TabsState, sent: QueryTab): TabsState =>
+export const markSent = (state: TabsState, sent: QueryTab): TabsState =>
   state.tabs.some((tab) => tab.id === sent.id && tab !== sent)
     ? state
     : { ...state, unsent: (state.unsent ?? []).filter((id) => id !== sent.id) };
@@ -96,14 +96,14 @@ export function editTab(state: TabsState, id: string, sql: string): TabsState {
   return withUnsent({ ...state, tabs }, id);
 }
 
-export function loadTabs(person: string): TabsState {
+export function loadTabs(user: string): TabsState {
   try {
     // Tabs under the legacy key have no user: the first user to open the console adopts them.
     const old = localStorage.getItem(KEY);
     localStorage.removeItem(KEY);
-    const stored = JSON.parse(localStorage.getItem(keyOf(person)) ?? old ?? '') as TabsState;
+    const stored = JSON.parse(localStorage.getItem(keyOf(user)) ?? old ?? '') as TabsState;
     if (Array.isArray(stored.tabs) && stored.tabs.length > 0) {
-      if (old !== null) saveTabs(person, stored);
+      if (old !== null) saveTabs(user, stored);
       return stored;
     }
   } catch {
@@ -112,9 +112,9 @@ export function loadTabs(person: string): TabsState {
   return emptyState();
 }
 
-export function saveTabs(person: string, state: TabsState) {
+export function saveTabs(user: string, state: TabsState) {
   try {
-    localStorage.setItem(keyOf(person), JSON.stringify(state));
+    localStorage.setItem(keyOf(user), JSON.stringify(state));
   } catch {
     // Storage is full or disabled; the tabs last as long as the page.
   }

@@ -3,7 +3,7 @@ import { describeStatement } from '../../api/index.ts';
 import type { StatementDescription } from '../../api/types.ts';
 
 /** Debounce delay before the SQL is validated. */
-const PAUSE_MILLIS = 350;
+const DEBOUNCE_MILLIS = 350;
 
 export type Description =
   | { state: 'empty' | 'checking' }
@@ -26,7 +26,7 @@ export function useDescription(sql: string): Description {
       } catch (error) {
         if (!abort.signal.aborted) setResult({ state: 'invalid', error });
       }
-    }, PAUSE_MILLIS);
+    }, DEBOUNCE_MILLIS);
     setResult((old) => (old.state === 'empty' ? { state: 'checking' } : old));
     return () => {
       clearTimeout(timer);

@@ -5,15 +5,15 @@ import {
   addTab,
   closeTab,
   loadTabs,
+  markSent,
   mergeTabs,
   type QueryTab,
   saveTabs,
-  sentTab,
   type TabsState,
 } from './tabs.ts';
 
 /** Debounce delay before changed tabs are sent to the server. */
-const PAUSE_MILLIS = 800;
+const DEBOUNCE_MILLIS = 800;
 
 type Change = (old: TabsState) => TabsState;
 
@@ -24,42 +24,44 @@ const openText = (state: TabsState, sql: string): TabsState => {
 };
 
 /** Returns the user's tabs, synchronized across browsers, and the tab in the URL. */
-export function useTabs(person: string, id: string | undefined) {
-  const [state, setState] = useState(() => loadTabs(person));
+export function useTabs(user: string, id: string | undefined) {
+  const [state, setState] = useState(() => loadTabs(user));
   const now = useRef(state);
   const change = (next: Change) => {
     const before = now.current;
     now.current = next(before);
-    saveTabs(person, now.current);
+    saveTabs(user, now.current);
     setState(now.current);
     // If the deletion fails, the tab reappears on the next visit.
-    for (const { id: gone } of before.tabs.filter((old) => !now.current.tabs.some((t) => t.id === old.id)))
-      deleteConsoleTab(gone).catch(() => undefined);
+    for (const { id: closedId } of before.tabs.filter(
+      (old) => !now.current.tabs.some((t) => t.id === old.id),
+    ))
+      deleteConsoleTab(closedId).catch(() => undefined);
   };
-  const ready = useStored(state, change);
+  const ready = useServerSync(state, change);
   const [search] = useSearchParams();
   const [, navigate] = useLocation();
-  const go = (next: Change) => {
+  const changeAndNavigate = (next: Change) => {
     change(next);
     navigate(`/sql/${now.current.last}`, { replace: true });
   };
-  const close = (closed: string) => go((old) => closeTab(old, closed));
+  const close = (closed: string) => changeAndNavigate((old) => closeTab(old, closed));
   const tab = state.tabs.find((t) => t.id === id);
-  const given = search.get('sql') ?? '';
+  const linkedSql = search.get('sql') ?? '';
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a URL change switches tabs.
   useEffect(() => {
     if (!ready || id === undefined) return;
-    if (id === 'new') go((old) => openText(old, given));
+    if (id === 'new') changeAndNavigate((old) => openText(old, linkedSql));
     else if (!tab) navigate(`/sql/${state.last}`, { replace: true });
     else if (state.last !== tab.id) change((old) => ({ ...old, last: tab.id }));
-  }, [ready, id, given]);
-  return { state, tab: ready ? tab : undefined, ready, change, go, close };
+  }, [ready, id, linkedSql]);
+  return { state, tab: ready ? tab : undefined, ready, change, go: changeAndNavigate, close };
 }
 
 /**
  * Loads the server's tabs once, then sends local changes. Returns true when the initial load has finished.
  */
-function useStored(state: TabsState, change: (next: Change) => void): boolean {
+function useServerSync(state: TabsState, change: (next: Change) => void): boolean {
   const [ready, setReady] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: load once, when the console opens.
   useEffect(() => {
@@ -76,12 +78,12 @@ function useStored(state: TabsState, change: (next: Change) => void): boolean {
     const send = async (tab: QueryTab) => {
       const { name, sql, savedQuery } = tab;
       await putConsoleTab(tab.id, { name, sql, ...(savedQuery && { savedQuery }) });
-      change((old) => sentTab(old, tab));
+      change((old) => markSent(old, tab));
     };
     // A tab that fails to save is sent again with the next change.
     const timer = setTimeout(
       () => unsent.forEach((tab) => void send(tab).catch(() => undefined)),
-      PAUSE_MILLIS,
+      DEBOUNCE_MILLIS,
     );
     return () => clearTimeout(timer);
   }, [ready, state]);

@@ -1,22 +1,22 @@
 import { useSearchParams } from 'wouter';
 import { TriangleAlert } from '../../ui/icons.ts';
-import type { Address } from './urlState.ts';
+import type { UrlState } from './urlState.ts';
 
 /** Reports invalid URL parameters, which the dashboard ignores, and offers to remove them. */
-export function AddressNote({ address }: { address: Address }) {
+export function UrlWarning({ urlState }: { urlState: UrlState }) {
   const [, setSearch] = useSearchParams();
-  if (address.problems.length === 0) return null;
-  const mend = () =>
+  if (urlState.problems.length === 0) return null;
+  const removeInvalid = () =>
     setSearch((old) => {
       const next = new URLSearchParams(old);
-      for (const key of address.wrong) next.delete(key);
+      for (const key of urlState.invalidKeys) next.delete(key);
       return next;
     });
   return (
     <div className="address-note warn" role="status">
       <TriangleAlert size={14} aria-hidden="true" />
-      <span className="grow">{address.problems.join(' ')}</span>
-      <button type="button" className="btn small" onClick={mend}>
+      <span className="grow">{urlState.problems.join(' ')}</span>
+      <button type="button" className="btn small" onClick={removeInvalid}>
         Fix URL
       </button>
     </div>

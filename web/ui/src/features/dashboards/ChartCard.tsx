@@ -1,15 +1,21 @@
 import { memo, useCallback, useEffect, useRef, useState } from 'react';
 import type { ChartData, ChartSpec, FilterChoice } from '../../api/types.ts';
-import { PROGRESS_MILLIS, QUIET_MILLIS, useAfter } from '../../ui/Delayed.tsx';
+import { LOADING_DELAY_MILLIS, PROGRESS_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { duration, timeOfDay, zone } from '../../ui/format.ts';
 import { CircleCheck, Download, Ellipsis, Maximize, Table, Timer } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { Popover } from '../../ui/Popover.tsx';
-import { isDrawn } from '../charts/build.ts';
+import { usesECharts } from '../charts/build.ts';
 import { ChartView } from '../charts/ChartView.tsx';
-import { type Asked, type ChartAnswer, loadRowsFile, useChartData, useUnfiltered } from './useChartData.ts';
+import {
+  type ChartContext,
+  type ChartResult,
+  loadRowsFile,
+  useChartData,
+  useUnfiltered,
+} from './useChartData.ts';
 import { useDownload } from './useDownload.tsx';
 
 const FILES = ['CSV', 'Excel', 'PNG', 'SVG'] as const;
@@ -18,21 +24,27 @@ const FILES = ['CSV', 'Excel', 'PNG', 'SVG'] as const;
  * Downloads a chart; the code is loaded on first use. The server generates CSV and Excel files, because
  * `data` may be truncated.
  */
-async function saveAs(type: (typeof FILES)[number], chart: ChartSpec, data: ChartData, asked: Asked) {
+async function saveAs(
+  type: (typeof FILES)[number],
+  chart: ChartSpec,
+  data: ChartData,
+  context: ChartContext,
+) {
   const files = await import('../charts/files.ts');
-  if (type === 'CSV' || type === 'Excel') files.saveRows(type, chart, await loadRowsFile(type, chart, asked));
+  if (type === 'CSV' || type === 'Excel')
+    files.saveRows(type, chart, await loadRowsFile(type, chart, context));
   else await files.saveChart(type, chart, data);
 }
 
 /** The state that a card reports to the dashboard page. */
-export interface CardNews {
-  answer?: ChartAnswer | undefined;
-  drawMillis?: number | undefined;
+export interface CardStatus {
+  result?: ChartResult | undefined;
+  renderMillis?: number | undefined;
 }
 
 interface ChartCardProps {
   chart: ChartSpec;
-  asked: Asked;
+  context: ChartContext;
   /** The snapshot time that the dashboard's header shows, in epoch milliseconds. */
   pageSnapshot: number | null;
   /** Whether charts show different snapshots of the same table. */
@@ -44,8 +56,8 @@ interface ChartCardProps {
   /** Opens the details panel; undefined where details are unavailable, as in embeds. */
   onDetails: ((chart: string) => void) | undefined;
   /** Merges `status` into the state that the card reported before. */
-  onNews: (chart: string, news: CardNews) => void;
-  onCross: (chart: ChartSpec, data: ChartData, row: number) => void;
+  onStatus: (chart: string, status: CardStatus) => void;
+  onCrossFilter: (chart: ChartSpec, data: ChartData, row: number) => void;
 }
 
 /**
@@ -53,26 +65,26 @@ interface ChartCardProps {
  * every response of every chart.
  */
 export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
-  const { chart, asked, selected, open, onDetails, onNews, onCross } = props;
-  const query = useChartData(chart, asked);
-  const unfiltered = useUnfiltered(chart, asked);
+  const { chart, context, selected, open, onDetails, onStatus, onCrossFilter } = props;
+  const query = useChartData(chart, context);
+  const unfiltered = useUnfiltered(chart, context);
   const [asTable, setAsTable] = useState(false);
   const download = useDownload();
   const [large, setLarge] = useState(false);
   // If a refresh fails, keep showing the last result and mark it as stale.
-  const last = useRef<ChartAnswer>(undefined);
+  const last = useRef<ChartResult>(undefined);
   last.current = query.data ?? last.current;
-  const answer = query.data ?? (query.error ? last.current : undefined);
-  const stale = answer !== undefined && query.error !== null;
+  const result = query.data ?? (query.error ? last.current : undefined);
+  const stale = result !== undefined && query.error !== null;
 
-  useEffect(() => onNews(chart.name, { answer }), [chart.name, answer, onNews]);
-  const tellDrawn = useCallback(
-    (drawMillis: number) => onNews(chart.name, { drawMillis }),
-    [chart.name, onNews],
+  useEffect(() => onStatus(chart.name, { result }), [chart.name, result, onStatus]);
+  const reportRendered = useCallback(
+    (renderMillis: number) => onStatus(chart.name, { renderMillis }),
+    [chart.name, onStatus],
   );
 
   const mark = (row: number) => {
-    if (answer) onCross(chart, answer.data, row);
+    if (result) onCrossFilter(chart, result.data, row);
   };
   const title = chart.title ?? chart.name;
 
@@ -82,7 +94,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
       aria-label={title}
       aria-busy={query.isFetching}
       data-chart={chart.name}
-      data-cache={answer ? (answer.data.freshness.cacheHit ? 'hit' : 'miss') : undefined}
+      data-cache={result ? (result.data.freshness.cacheHit ? 'hit' : 'miss') : undefined}
       onKeyDown={(event) => {
         if (event.key !== 'v' || event.ctrlKey || event.metaKey || chart.type === 'Table') return;
         event.preventDefault();
@@ -95,7 +107,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
         <span className="grow" />
         {stale && <span className="tag warn">stale</span>}
         <span className="card-tools">
-          {answer && onDetails && <Badge {...props} onDetails={onDetails} answer={answer} />}
+          {result && onDetails && <Badge {...props} onDetails={onDetails} result={result} />}
           <Menu
             label={`Menu of ${title}`}
             button={<Ellipsis size={14} aria-hidden="true" />}
@@ -107,20 +119,20 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
                 keys: 'v',
                 run: () => setAsTable(!asTable),
               },
-              ...(answer
+              ...(result
                 ? [
                     {
                       label: 'Full size',
                       icon: <Maximize size={14} aria-hidden="true" />,
                       run: () => setLarge(true),
                     },
-                    ...FILES.filter((type) => type === 'CSV' || type === 'Excel' || isDrawn(chart.type)).map(
-                      (type) => ({
-                        label: `Download ${type}`,
-                        icon: <Download size={14} aria-hidden="true" />,
-                        run: () => download.start(() => saveAs(type, chart, answer.data, asked)),
-                      }),
-                    ),
+                    ...FILES.filter(
+                      (type) => type === 'CSV' || type === 'Excel' || usesECharts(chart.type),
+                    ).map((type) => ({
+                      label: `Download ${type}`,
+                      icon: <Download size={14} aria-hidden="true" />,
+                      run: () => download.start(() => saveAs(type, chart, result.data, context)),
+                    })),
                   ]
                 : []),
               ...(onDetails
@@ -140,17 +152,17 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
         <Body
           {...props}
           query={query}
-          answer={answer}
+          result={result}
           unfiltered={unfiltered}
           selected={selected}
           asTable={asTable}
           onMark={chart.crossFilter ? mark : undefined}
-          onDrawn={tellDrawn}
+          onRendered={reportRendered}
         />
       </div>
-      <Busy on={(query.isFetching && answer !== undefined) || download.pending} />
+      <Busy on={(query.isFetching && result !== undefined) || download.pending} />
       {download.failure}
-      {large && answer && (
+      {large && result && (
         <Dialog label={title} className="large-chart" onClose={() => setLarge(false)}>
           <div className="card-head">
             <h2 className="grow">{title}</h2>
@@ -159,7 +171,7 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
             </button>
           </div>
           <div className="card-body">
-            <ChartView spec={chart} data={answer.data} selected={selected} asTable={asTable} />
+            <ChartView spec={chart} data={result.data} selected={selected} asTable={asTable} />
           </div>
         </Dialog>
       )}
@@ -169,20 +181,20 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
 
 /** Props of the badge, which shows only a differing snapshot time or the duration of an uncached query. */
 interface BadgeProps extends ChartCardProps {
-  answer: ChartAnswer;
+  result: ChartResult;
   onDetails: (chart: string) => void;
 }
 
 function Badge(props: BadgeProps) {
-  const { chart, answer, pageSnapshot, mixed, open, onDetails } = props;
-  const { freshness, stats } = answer.data;
+  const { chart, result, pageSnapshot, mixed, open, onDetails } = props;
+  const { freshness, stats } = result.data;
   const differs = freshness.snapshotEpochMillis != null && freshness.snapshotEpochMillis !== pageSnapshot;
   if (freshness.cacheHit && !differs) return null;
   const parts = [
     differs && freshness.snapshotEpochMillis != null && timeOfDay(freshness.snapshotEpochMillis),
     freshness.cacheHit ? 'cache' : duration(stats.totalMicros / 1000),
   ].filter(Boolean);
-  const figure = chart.type === 'BigNumber';
+  const isBigNumber = chart.type === 'BigNumber';
   return (
     <button
       type="button"
@@ -198,14 +210,14 @@ function Badge(props: BadgeProps) {
         <Timer size={12} aria-hidden="true" />
       )}
       {parts.join(' · ')}
-      {!figure && ' · why?'}
+      {!isBigNumber && ' · why?'}
     </button>
   );
 }
 
 /** Shows a thin progress bar over the previous result if a refresh is slow. */
 function Busy({ on }: { on: boolean }) {
-  return useAfter(on, QUIET_MILLIS) ? (
+  return useAfter(on, LOADING_DELAY_MILLIS) ? (
     <div className="thin-bar" role="status" aria-label="Refreshing">
       <i />
     </div>
@@ -214,38 +226,38 @@ function Busy({ on }: { on: boolean }) {
 
 interface BodyProps extends ChartCardProps {
   query: ReturnType<typeof useChartData>;
-  answer: ChartAnswer | undefined;
+  result: ChartResult | undefined;
   unfiltered: ReturnType<typeof useUnfiltered>;
   asTable: boolean;
   onMark: ((row: number) => void) | undefined;
-  onDrawn: (millis: number) => void;
+  onRendered: (millis: number) => void;
 }
 
 function Body({
   chart,
   query,
-  answer,
+  result,
   unfiltered,
   selected,
   asTable,
   onMark,
-  onDrawn,
+  onRendered,
   filterNames,
 }: BodyProps) {
-  if (!answer && query.error) {
+  if (!result && query.error) {
     return chart.type === 'BigNumber' ? (
-      <ShortFailure query={query} />
+      <CompactError query={query} />
     ) : (
-      <ErrorNote error={query.error} action={<Again query={query} />} />
+      <ErrorNote error={query.error} action={<RetryButton query={query} />} />
     );
   }
-  if (!answer) return <Waiting figure={chart.type === 'BigNumber'} />;
-  if (answer.data.rows.length === 0) {
-    const words = filterNames ? `No rows match ${filterNames}.` : 'The query returned no rows.';
+  if (!result) return <ChartLoading isBigNumber={chart.type === 'BigNumber'} />;
+  if (result.data.rows.length === 0) {
+    const labels = filterNames ? `No rows match ${filterNames}.` : 'The query returned no rows.';
     // A big number has room only for a short message.
     return (
-      <p className="note mut" title={words}>
-        {chart.type === 'BigNumber' ? 'No rows' : words}
+      <p className="note mut" title={labels}>
+        {chart.type === 'BigNumber' ? 'No rows' : labels}
       </p>
     );
   }
@@ -253,16 +265,16 @@ function Body({
     <>
       <ChartView
         spec={chart}
-        data={answer.data}
+        data={result.data}
         unfiltered={unfiltered}
         selected={selected}
         asTable={asTable}
         onMark={onMark}
-        onDrawn={onDrawn}
+        onRendered={onRendered}
       />
       {query.error && chart.type !== 'BigNumber' && (
         <div className="stale-note">
-          <ErrorNote error={query.error} action={<Again query={query} />} />
+          <ErrorNote error={query.error} action={<RetryButton query={query} />} />
         </div>
       )}
     </>
@@ -270,18 +282,18 @@ function Body({
 }
 
 /** The error state of a big number, which has no room for the message and shows it in a popover. */
-function ShortFailure({ query }: { query: ReturnType<typeof useChartData> }) {
+function CompactError({ query }: { query: ReturnType<typeof useChartData> }) {
   return (
     <div className="note row">
       <span className="bad">Failed</span>
       <Popover title="Error details" width={320} buttonClass="btn small" button="Why?">
-        {() => <ErrorNote error={query.error} action={<Again query={query} />} />}
+        {() => <ErrorNote error={query.error} action={<RetryButton query={query} />} />}
       </Popover>
     </div>
   );
 }
 
-function Again({ query }: { query: ReturnType<typeof useChartData> }) {
+function RetryButton({ query }: { query: ReturnType<typeof useChartData> }) {
   return (
     <button type="button" className="btn small" onClick={() => query.refetch()}>
       Try again
@@ -290,14 +302,14 @@ function Again({ query }: { query: ReturnType<typeof useChartData> }) {
 }
 
 /** The loading state: blank at first, then a skeleton, then a message. */
-function Waiting({ figure }: { figure: boolean }) {
-  const shape = useAfter(true, QUIET_MILLIS);
-  const words = useAfter(true, PROGRESS_MILLIS);
+function ChartLoading({ isBigNumber }: { isBigNumber: boolean }) {
+  const shape = useAfter(true, LOADING_DELAY_MILLIS);
+  const labels = useAfter(true, PROGRESS_DELAY_MILLIS);
   if (!shape) return null;
   return (
-    <div className={figure ? 'waiting figure' : 'waiting'} role="status" aria-label="Loading">
+    <div className={isBigNumber ? 'waiting figure' : 'waiting'} role="status" aria-label="Loading">
       <div className="skeleton" />
-      {words && !figure && <span className="sm mut">Running the query</span>}
+      {labels && !isBigNumber && <span className="sm mut">Running the query</span>}
     </div>
   );
 }

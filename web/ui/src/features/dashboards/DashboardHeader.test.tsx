@@ -20,7 +20,7 @@ const DASHBOARD: DashboardAnswer = {
   },
 };
 
-function Favourites() {
+function Favorites() {
   const home = useQuery({ queryKey: ['home'], queryFn: loadHome });
   return <p>{home.data?.favourites.map((item) => item.title).join()}</p>;
 }
@@ -29,29 +29,29 @@ describe('DashboardHeader', () => {
   afterEach(() => vi.unstubAllGlobals());
 
   it('should show a new favorite even if the old list was still loading', async () => {
-    let answerFirst: (response: Response) => void = () => {};
+    let resolveFirst: (response: Response) => void = () => {};
     const first = new Promise<Response>((resolve) => {
-      answerFirst = resolve;
+      resolveFirst = resolve;
     });
     let favourites = '[]';
-    let asked = 0;
+    let requested = 0;
     vi.stubGlobal('fetch', async (_url: string, init: RequestInit) => {
       if (init.method === 'PUT') {
         favourites = '[{"title":"Flights"}]';
         return new Response(null, { status: 204 });
       }
-      asked += 1;
-      return asked === 1 ? first : new Response(`{"favourites":${favourites}}`);
+      requested += 1;
+      return requested === 1 ? first : new Response(`{"favourites":${favourites}}`);
     });
     render(
       <QueryClientProvider client={new QueryClient()}>
-        <Favourites />
+        <Favorites />
         <DashboardHeader dashboard={DASHBOARD} asOf={null} onAsOf={() => {}} onRefresh={() => {}} />
       </QueryClientProvider>,
     );
 
     await userEvent.click(screen.getByRole('button', { name: 'Add to favourites' }));
-    answerFirst(new Response('{"favourites":[]}'));
+    resolveFirst(new Response('{"favourites":[]}'));
 
     expect(await screen.findByText('Flights', { selector: 'p' })).toBeTruthy();
   });

@@ -38,7 +38,7 @@ export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: Dashboar
         <span className="sep">/</span>
         <h1>{spec.title}</h1>
       </nav>
-      <FavouriteButton slug={slug} favourite={favourite} />
+      <FavoriteButton slug={slug} favourite={favourite} />
       {spec.description && (
         <Popover
           title="Description"
@@ -95,7 +95,7 @@ export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: Dashboar
   );
 }
 
-function FavouriteButton({ slug, favourite }: { slug: string; favourite: boolean }) {
+function FavoriteButton({ slug, favourite }: { slug: string; favourite: boolean }) {
   const client = useQueryClient();
   const change = useMutation({
     mutationFn: () => setFavourite('dashboard', slug, !favourite),
@@ -107,7 +107,7 @@ function FavouriteButton({ slug, favourite }: { slug: string; favourite: boolean
     },
   });
   const label = favourite ? 'Remove from favorites' : 'Add to favorites';
-  useHotkeys([{ keys: 's', does: label, run: () => change.mutate() }]);
+  useHotkeys([{ keys: 's', description: label, run: () => change.mutate() }]);
   return (
     <button
       type="button"

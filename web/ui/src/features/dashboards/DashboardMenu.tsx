@@ -19,7 +19,7 @@ import {
 } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
-import { choicesFor, readAddress } from './urlState.ts';
+import { choicesFor, readUrlState } from './urlState.ts';
 import { useDownload } from './useDownload.tsx';
 
 const YamlDialog = lazy(() => import('../builder/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog })));
@@ -37,7 +37,7 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
   const [search] = useSearchParams();
   const download = useDownload();
   const savePdf = async () => {
-    const { choices, asOf } = readAddress(resource.spec.filters ?? [], search);
+    const { choices, asOf } = readUrlState(resource.spec.filters ?? [], search);
     const file = await loadDashboardPdf(slug, { filters: choicesFor(choices, []), ...(asOf && { asOf }) });
     saveFile(`${resource.metadata.name}.pdf`, file, file.type);
   };
@@ -47,7 +47,7 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
   useHotkeys([
     {
       keys: 'e',
-      does: editable === false ? 'Save a copy' : 'Edit',
+      description: editable === false ? 'Save a copy' : 'Edit',
       run: () => navigate(editable === false ? copy : `/d/${path}/edit`),
     },
   ]);
@@ -140,10 +140,10 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
       )}
       {open === 'delete' && (
         <DeleteDialog
-          what="dashboard"
+          kind="dashboard"
           title={resource.spec.title}
           remove={() => deleteDashboard(slug)}
-          onGone={async () => {
+          onDeleted={async () => {
             navigate('/d');
             client.removeQueries({ queryKey: ['dashboard', slug] });
             await client.invalidateQueries({ queryKey: ['dashboards'] });

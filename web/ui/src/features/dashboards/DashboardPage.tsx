@@ -7,19 +7,19 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Markdown } from '../../ui/Markdown.tsx';
-import { AddressNote } from './AddressNote.tsx';
+import { UrlWarning } from './AddressNote.tsx';
 import { dashboardKey } from './ahead.ts';
-import { type CardNews, ChartCard } from './ChartCard.tsx';
+import { type CardStatus, ChartCard } from './ChartCard.tsx';
 import { choiceOfMark } from './cross.ts';
 import { DashboardHeader } from './DashboardHeader.tsx';
 import { DetailsPanel } from './DetailsPanel.tsx';
 import { FilterBar } from './FilterBar.tsx';
 import { filteredSql } from './filteredSql.ts';
-import { summarise } from './freshness.ts';
+import { summarizeFreshness } from './freshness.ts';
 import { chartsOn, layoutOn, narrowWidth } from './layout.ts';
 import { TabStrip, useTab } from './TabStrip.tsx';
-import { choicesFor, isSameChoice, isSet, readAddress, writeChoice } from './urlState.ts';
-import { useNewData } from './useNewData.ts';
+import { choicesFor, isSameChoice, isSet, readUrlState, writeChoice } from './urlState.ts';
+import { useReloadOnNewData } from './useNewData.ts';
 import { describeChoices } from './words.ts';
 import './dashboards.css';
 
@@ -57,10 +57,10 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
   const [search, setSearch] = useSearchParams();
   const [refresh, setRefresh] = useState(0);
   const [details, setDetails] = useState<string | null>(null);
-  const [news, setNews] = useState<Record<string, CardNews>>({});
+  const [statuses, setStatuses] = useState<Record<string, CardStatus>>({});
   const filters = spec.filters ?? NO_FILTERS;
-  const address = useMemo(() => readAddress(filters, search), [filters, search]);
-  const { choices, asOf } = address;
+  const urlState = useMemo(() => readUrlState(filters, search), [filters, search]);
+  const { choices, asOf } = urlState;
   const charts = useMemo(() => chartsOn(spec, tab).filter((chart) => chart.type !== 'Text'), [spec, tab]);
 
   const change = (filter: FilterSpec, choice: Parameters<typeof writeChoice>[2]) =>
@@ -79,44 +79,45 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
     );
   };
   const report = useCallback(
-    (chart: string, item: CardNews) => setNews((old) => ({ ...old, [chart]: { ...old[chart], ...item } })),
+    (chart: string, item: CardStatus) =>
+      setStatuses((old) => ({ ...old, [chart]: { ...old[chart], ...item } })),
     [],
   );
   const toggleDetails = useCallback(
     (chart: string) => setDetails((old) => (old === chart ? null : chart)),
     [],
   );
-  const cross = useCallback(
+  const crossFilter = useCallback(
     (chart: ChartSpec, data: ChartData, row: number) => {
       const filter = filters.find((f) => f.name === chart.crossFilter?.filter);
       if (!filter) return;
       setSearch((old) => {
-        const now = readAddress(filters, old).choices[filter.name];
+        const now = readUrlState(filters, old).choices[filter.name];
         const next = choiceOfMark(filter, chart, data, row);
         // A second click clears the cross-filter, even if the filter left only this mark.
-        const back = isSet(now) && (isSameChoice(now, next) || data.rows.length === 1);
-        return writeChoice(old, filter, back ? undefined : next);
+        const isSecondClick = isSet(now) && (isSameChoice(now, next) || data.rows.length === 1);
+        return writeChoice(old, filter, isSecondClick ? undefined : next);
       });
     },
     [filters, setSearch],
   );
 
   useHotkeys([
-    { keys: 'r', does: 'Refresh, bypassing the cache', run: () => setRefresh((n) => n + 1) },
+    { keys: 'r', description: 'Refresh, bypassing the cache', run: () => setRefresh((n) => n + 1) },
     {
       keys: 'f',
-      does: 'Filter',
+      description: 'Filter',
       run: () => document.querySelector<HTMLElement>('.filter-bar button')?.focus(),
     },
     {
       keys: 'Escape',
-      does: 'Clear the cross-filter',
+      description: 'Clear the cross-filter',
       run: () => (details ? setDetails(null) : clearCrossFilters()),
     },
   ]);
 
   const everySeconds = spec.refresh?.everySeconds ?? 0;
-  const asked = useMemo(
+  const context = useMemo(
     () => ({ slug, choices, asOf, refresh, everySeconds }),
     [slug, choices, asOf, refresh, everySeconds],
   );
@@ -124,9 +125,9 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
     () => Object.fromEntries(Object.entries(choicesFor(choices, [])).filter(([, choice]) => isSet(choice))),
     [choices],
   );
-  const answers = charts.flatMap(({ name }) => news[name]?.answer?.data ?? []);
-  const whole = summarise(answers);
-  useNewData(slug, answers, !embedded && asOf === null && everySeconds === 0);
+  const results = charts.flatMap(({ name }) => statuses[name]?.result?.data ?? []);
+  const freshness = summarizeFreshness(results);
+  useReloadOnNewData(slug, results, !embedded && asOf === null && everySeconds === 0);
   const opened = charts.find((chart) => chart.name === details);
 
   return (
@@ -149,11 +150,11 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
         slug={slug}
         filters={filters}
         choices={choices}
-        freshness={whole}
+        freshness={freshness}
         charts={charts.length}
         onChange={change}
       />
-      <AddressNote address={address} />
+      <UrlWarning urlState={urlState} />
       <TabStrip spec={spec} selected={tab} />
       <div className="dashboard-body" id="dashboard-tab">
         <div className="dashboard-scroll scroll">
@@ -161,15 +162,15 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
             {(chart) => (
               <ChartCard
                 chart={chart}
-                asked={asked}
-                pageSnapshot={whole.snapshotEpochMillis}
-                mixed={whole.differs}
+                context={context}
+                pageSnapshot={freshness.snapshotEpochMillis}
+                mixed={freshness.differs}
                 selected={marks[chart.crossFilter?.filter ?? '']}
                 filterNames={describeChoices(filters, choicesFor(choices, chart.ignoreFilters))}
                 open={details === chart.name}
                 onDetails={embedded ? undefined : toggleDetails}
-                onNews={report}
-                onCross={cross}
+                onStatus={report}
+                onCrossFilter={crossFilter}
               />
             )}
           </Grid>
@@ -183,7 +184,7 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; em
               choicesFor(choices, opened.ignoreFilters),
               spec.namespace,
             )}
-            news={news[opened.name]}
+            status={statuses[opened.name]}
             onClose={() => setDetails(null)}
           />
         )}
@@ -214,7 +215,7 @@ function Grid({ spec, tab, children }: GridProps) {
       {layoutOn(spec, tab).map((item) => {
         const chart = spec.charts.find((c) => c.name === item.chart);
         if (!chart) return null;
-        const place = {
+        const position = {
           '--x': item.x + 1,
           '--y': item.y + 1,
           '--w': item.w,
@@ -222,7 +223,7 @@ function Grid({ spec, tab, children }: GridProps) {
           '--narrow': narrowWidth(item.w),
         } as React.CSSProperties;
         return (
-          <div key={item.chart} className="dashboard-item" style={place}>
+          <div key={item.chart} className="dashboard-item" style={position}>
             {chart.type === 'Text' ? <TextCard chart={chart} /> : children(chart)}
           </div>
         );

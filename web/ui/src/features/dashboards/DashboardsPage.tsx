@@ -8,9 +8,9 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleCheck, Plus, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { FavouriteStar } from './FavouriteStar.tsx';
+import { FavoriteStar } from './FavouriteStar.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
-import { UploadButton } from './UploadButton.tsx';
+import { ImportButton } from './UploadButton.tsx';
 import './dashboards.css';
 
 /** Whether a dashboard is in a folder or one of its subfolders. */
@@ -25,7 +25,7 @@ export function DashboardsPage() {
     document.title = 'Dashboards · Weir';
   }, []);
   const [, navigate] = useLocation();
-  useHotkeys([{ keys: 'c', does: 'New dashboard', run: () => navigate('/new') }]);
+  useHotkeys([{ keys: 'c', description: 'New dashboard', run: () => navigate('/new') }]);
   const [search, setSearch] = useSearchParams();
   const folder = search.get('folder') ?? '';
   const openFolder = (name: string) => setSearch(name ? { folder: name } : {});
@@ -50,7 +50,7 @@ export function DashboardsPage() {
           value={text}
           onChange={(e) => setText(e.target.value)}
         />
-        <UploadButton />
+        <ImportButton />
         <Link className="btn primary" href="/new" title="New dashboard (c)">
           <Plus size={14} aria-hidden="true" />
           New dashboard
@@ -98,7 +98,7 @@ export function DashboardsPage() {
                   <tr key={d.slug}>
                     <td>
                       <span className="row">
-                        <FavouriteStar dashboard={d} />
+                        <FavoriteStar dashboard={d} />
                         <Thumbnail dashboard={d} />
                         <Link href={`/d/${encodeURIComponent(d.slug)}`}>
                           <b>{d.title}</b>

@@ -4,7 +4,7 @@ import { CopyButton } from '../../ui/CopyButton.tsx';
 import { bytes, dateTime, duration, exact } from '../../ui/format.ts';
 import { X } from '../../ui/icons.ts';
 import { Sql } from '../../ui/Sql.tsx';
-import type { CardNews } from './ChartCard.tsx';
+import type { CardStatus } from './ChartCard.tsx';
 
 interface Step {
   name: string;
@@ -12,7 +12,7 @@ interface Step {
 }
 
 /** Splits the time from request to render into phases. Time not reported by the server counts as transfer. */
-export function steps(stats: QueryStats, fetchMillis: number, drawMillis: number): Step[] {
+export function steps(stats: QueryStats, fetchMillis: number, renderMillis: number): Step[] {
   const server = stats.totalMicros / 1000;
   const queue = stats.queuedMicros / 1000;
   const plan = stats.planMicros / 1000;
@@ -21,7 +21,7 @@ export function steps(stats: QueryStats, fetchMillis: number, drawMillis: number
     return [
       { name: 'Result cache', millis: server },
       { name: 'Transfer', millis: Math.max(0, fetchMillis - server) },
-      { name: 'Render', millis: drawMillis },
+      { name: 'Render', millis: renderMillis },
     ];
   }
   return [
@@ -29,20 +29,20 @@ export function steps(stats: QueryStats, fetchMillis: number, drawMillis: number
     { name: 'Plan', millis: plan },
     { name: 'Run', millis: run },
     { name: 'Transfer', millis: Math.max(0, fetchMillis - queue - plan - run) },
-    { name: 'Render', millis: drawMillis },
+    { name: 'Render', millis: renderMillis },
   ];
 }
 
 interface DetailsPanelProps {
   chart: ChartSpec;
   sql: string;
-  news: CardNews | undefined;
+  status: CardStatus | undefined;
   onClose: () => void;
 }
 
 /** A side panel with the timings, statistics and SQL of a chart. */
-export function DetailsPanel({ chart, sql, news, onClose }: DetailsPanelProps) {
-  const answer = news?.answer;
+export function DetailsPanel({ chart, sql, status, onClose }: DetailsPanelProps) {
+  const result = status?.result;
   return (
     <aside className="details scroll" aria-label={`Details of ${chart.title ?? chart.name}`}>
       <div className="row">
@@ -57,14 +57,14 @@ export function DetailsPanel({ chart, sql, news, onClose }: DetailsPanelProps) {
           <X size={14} aria-hidden="true" />
         </button>
       </div>
-      {answer ? (
+      {result ? (
         <>
           <Waterfall
-            stats={answer.data.stats}
-            fetchMillis={answer.fetchMillis}
-            drawMillis={news.drawMillis ?? 0}
+            stats={result.data.stats}
+            fetchMillis={result.fetchMillis}
+            renderMillis={status.renderMillis ?? 0}
           />
-          <Facts stats={answer.data.stats} queryId={answer.data.queryId} />
+          <Statistics stats={result.data.stats} queryId={result.data.queryId} />
         </>
       ) : (
         <p className="mut sm">No result yet.</p>
@@ -80,8 +80,8 @@ export function DetailsPanel({ chart, sql, news, onClose }: DetailsPanelProps) {
   );
 }
 
-function Waterfall(times: { stats: QueryStats; fetchMillis: number; drawMillis: number }) {
-  const list = steps(times.stats, times.fetchMillis, times.drawMillis);
+function Waterfall(times: { stats: QueryStats; fetchMillis: number; renderMillis: number }) {
+  const list = steps(times.stats, times.fetchMillis, times.renderMillis);
   const total = list.reduce((sum, step) => sum + step.millis, 0);
   const longest = Math.max(...list.map((step) => step.millis), 1e-9);
   return (
@@ -112,7 +112,7 @@ function Waterfall(times: { stats: QueryStats; fetchMillis: number; drawMillis: 
   );
 }
 
-function Facts({ stats, queryId }: { stats: QueryStats; queryId: string }) {
+function Statistics({ stats, queryId }: { stats: QueryStats; queryId: string }) {
   return (
     <dl className="facts">
       <dt>Read</dt>

@@ -4,7 +4,7 @@ import type { DashboardSummary } from '../../api/types.ts';
 import { Star } from '../../ui/icons.ts';
 
 /** Toggles whether a dashboard in the list is a favorite. */
-export function FavouriteStar({ dashboard }: { dashboard: DashboardSummary }) {
+export function FavoriteStar({ dashboard }: { dashboard: DashboardSummary }) {
   const { slug, title, favourite } = dashboard;
   const client = useQueryClient();
   const change = useMutation({

@@ -7,9 +7,9 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { resourceOf } from '../builder/draft.ts';
-import { tellStored } from '../builder/save.ts';
+import { cacheSavedDashboard } from '../builder/save.ts';
 import { RoleGrants } from '../sharing/RoleGrants.tsx';
-import { useOwns, useRoles } from '../sharing/roles.ts';
+import { useCanShare, useRoles } from '../sharing/roles.ts';
 import '../builder/builder.css';
 import '../builder/editor.css';
 
@@ -18,7 +18,7 @@ export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer
   const roles = useRoles();
   const client = useQueryClient();
   const { slug, resource, version } = dashboard;
-  const own = useOwns(dashboard.owner);
+  const own = useCanShare(dashboard.owner);
   return (
     <Dialog label="Share" className="share-dialog" onClose={onClose}>
       <div className="card-head">
@@ -26,16 +26,16 @@ export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer
       </div>
       <div className="share-body">
         <RoleGrants
-          what="dashboard"
+          kind="dashboard"
           owner={dashboard.owner}
           grants={resource.spec.grants ?? []}
-          fixed={!own || dashboard.editable === false}
+          readOnly={!own || dashboard.editable === false}
           save={(grants) =>
             saveDashboard(slug, resourceOf(slug, { ...resource.spec, grants }, resource), version)
           }
-          onSaved={(answer) => tellStored(client, answer)}
+          onSaved={(response) => cacheSavedDashboard(client, response)}
         />
-        {own && <Sites dashboard={dashboard} roles={roles} />}
+        {own && <EmbedForm dashboard={dashboard} roles={roles} />}
       </div>
       <div className="dialog-foot">
         <button type="button" className="btn" onClick={onClose}>
@@ -46,7 +46,7 @@ export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer
   );
 }
 
-interface PartProps {
+interface EmbedFormProps {
   dashboard: DashboardAnswer;
   roles: string[];
 }
@@ -59,10 +59,10 @@ const LIFETIMES: [number, string][] = [
 ];
 
 /** Returns the iframe HTML to paste into the embedding site. */
-const frameOf = (url: string, title: string) =>
+const embedCode = (url: string, title: string) =>
   `<iframe src="${url}" title="${title.replace(/[<>"&]/g, '')}" width="100%" height="800" style="border:0"></iframe>`;
 
-function Sites({ dashboard, roles }: PartProps) {
+function EmbedForm({ dashboard, roles }: EmbedFormProps) {
   const [role, setRole] = useState('');
   const [sites, setSites] = useState('');
   const [lifetimeSeconds, setLifetime] = useState(86_400);
@@ -74,9 +74,12 @@ function Sites({ dashboard, roles }: PartProps) {
         lifetimeSeconds,
       }),
   });
-  const end = useMutation({ mutationFn: () => removeGuests(dashboard.slug), onSuccess: () => add.reset() });
+  const revoke = useMutation({
+    mutationFn: () => removeGuests(dashboard.slug),
+    onSuccess: () => add.reset(),
+  });
   if (roles.length === 0) return null;
-  const html = add.data && frameOf(add.data.url, dashboard.resource.spec.title);
+  const html = add.data && embedCode(add.data.url, dashboard.resource.spec.title);
   return (
     <section aria-label="Embedding">
       <h3>Embed in another site</h3>
@@ -121,9 +124,9 @@ function Sites({ dashboard, roles }: PartProps) {
               value={lifetimeSeconds}
               onChange={(event) => setLifetime(Number(event.target.value))}
             >
-              {LIFETIMES.map(([seconds, words]) => (
+              {LIFETIMES.map(([seconds, label]) => (
                 <option key={seconds} value={seconds}>
-                  {words}
+                  {label}
                 </option>
               ))}
             </select>
@@ -133,14 +136,14 @@ function Sites({ dashboard, roles }: PartProps) {
           <button type="submit" className="btn primary" disabled={add.isPending}>
             Embed
           </button>
-          <button type="button" className="btn" disabled={end.isPending} onClick={() => end.mutate()}>
+          <button type="button" className="btn" disabled={revoke.isPending} onClick={() => revoke.mutate()}>
             Revoke all embeds
           </button>
-          {end.isSuccess && <span role="status">All embeds were revoked.</span>}
+          {revoke.isSuccess && <span role="status">All embeds were revoked.</span>}
         </div>
       </form>
       {add.error && <ErrorNote error={add.error} />}
-      {end.error && <ErrorNote error={end.error} />}
+      {revoke.error && <ErrorNote error={revoke.error} />}
       {add.data && html && (
         <div className="frame-code">
           <code className="mono">{html}</code>

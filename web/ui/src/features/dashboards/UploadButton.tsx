@@ -11,15 +11,15 @@ const SupersetDialog = lazy(() =>
 );
 
 /** Imports a dashboard from YAML, or dashboards from a Superset export. Asks before replacing a dashboard. */
-export function UploadButton() {
+export function ImportButton() {
   const input = useRef<HTMLInputElement>(null);
   const [archive, setArchive] = useState<File | null>(null);
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const store = useMutation({
     mutationFn: async ({ file, overwrite }: { file: File; overwrite: boolean }) => {
-      const { storeFile } = await import('../builder/save.ts');
-      return storeFile(client, await file.text(), overwrite);
+      const { importDashboard } = await import('../builder/save.ts');
+      return importDashboard(client, await file.text(), overwrite);
     },
     onSuccess: (slug) => navigate(`/d/${encodeURIComponent(slug)}`),
   });

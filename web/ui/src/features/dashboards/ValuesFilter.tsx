@@ -5,7 +5,7 @@ import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { valueWords } from './words.ts';
+import { valueLabel } from './words.ts';
 
 interface ValuesFilterProps {
   slug: string;
@@ -17,10 +17,10 @@ interface ValuesFilterProps {
 /** A searchable multi-select of a column's values with their counts. */
 export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterProps) {
   const [text, setText] = useState('');
-  const asked = useDeferredValue(text.trim());
+  const searchText = useDeferredValue(text.trim());
   const options = useQuery({
-    queryKey: ['filter-options', slug, filter.name, asked],
-    queryFn: ({ signal }) => loadFilterOptions(slug, filter.name, asked, signal),
+    queryKey: ['filter-options', slug, filter.name, searchText],
+    queryFn: ({ signal }) => loadFilterOptions(slug, filter.name, searchText, signal),
     placeholderData: keepPreviousData,
   });
   const chosen = choice?.values ?? [];
@@ -63,11 +63,11 @@ export function ValuesFilter({ slug, filter, choice, onChange }: ValuesFilterPro
         {[...missing, ...found].map(({ value, count }) => (
           <label key={value === null ? 'null' : `=${value}`}>
             <input type="checkbox" checked={chosen.includes(value)} onChange={() => toggle(value)} />
-            <span className={`ell grow ${value?.trim() ? '' : 'null'}`}>{valueWords(value)}</span>
+            <span className={`ell grow ${value?.trim() ? '' : 'null'}`}>{valueLabel(value)}</span>
             <span className="mut tn">{count === null ? '' : exact(count)}</span>
           </label>
         ))}
-        {options.data && found.length === 0 && <p className="note mut">No value contains “{asked}”.</p>}
+        {options.data && found.length === 0 && <p className="note mut">No value contains “{searchText}”.</p>}
         {options.data?.truncated && <p className="note mut">More values exist. Search to find them.</p>}
       </div>
       <div className="foot">

@@ -1,7 +1,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { loadDashboard } from '../../api/index.ts';
 import { chartsOn, tabOf } from './layout.ts';
-import { readAddress } from './urlState.ts';
+import { readUrlState } from './urlState.ts';
 import { chartQuery } from './useChartData.ts';
 
 export const dashboardKey = (slug: string) => ['dashboard', slug];
@@ -10,14 +10,18 @@ export const dashboardKey = (slug: string) => ['dashboard', slug];
  * Prefetches a dashboard and its chart data while the page's code is still loading, so that cards render
  * once, with data. The page repeats any request that fails.
  */
-export async function askAhead(client: QueryClient, slug: string, search: URLSearchParams): Promise<void> {
+export async function prefetchDashboard(
+  client: QueryClient,
+  slug: string,
+  search: URLSearchParams,
+): Promise<void> {
   const dashboard = await client
     .fetchQuery({ queryKey: dashboardKey(slug), queryFn: () => loadDashboard(slug) })
     .catch(() => undefined);
   if (!dashboard) return;
   const { spec } = dashboard.resource;
-  const { choices, asOf } = readAddress(spec.filters ?? [], search);
-  const asked = {
+  const { choices, asOf } = readUrlState(spec.filters ?? [], search);
+  const context = {
     slug,
     choices,
     asOf,
@@ -26,5 +30,5 @@ export async function askAhead(client: QueryClient, slug: string, search: URLSea
   };
   const tab = search.get('tab') ?? tabOf(spec, undefined);
   const charts = chartsOn(spec, tab).filter((chart) => chart.type !== 'Text');
-  await Promise.all(charts.map((chart) => client.prefetchQuery(chartQuery(chart, asked))));
+  await Promise.all(charts.map((chart) => client.prefetchQuery(chartQuery(chart, context))));
 }

@@ -4,9 +4,9 @@ import { choiceOfMark } from './cross.ts';
 import { steps } from './DetailsPanel.tsx';
 import { dayOf, isDay } from './days.ts';
 import { filteredSql } from './filteredSql.ts';
-import { summarise } from './freshness.ts';
-import { placed } from './layout.ts';
-import { choicesFor, readAddress, writeChoice } from './urlState.ts';
+import { summarizeFreshness } from './freshness.ts';
+import { completeLayout } from './layout.ts';
+import { choicesFor, readUrlState, writeChoice } from './urlState.ts';
 import { tablesRead } from './useNewData.ts';
 import { choiceText, describeChoices } from './words.ts';
 
@@ -20,7 +20,7 @@ const distance: FilterSpec = {
 };
 
 const departure: FilterSpec = { name: 'departure', title: 'Departure', type: 'DateRange', targets: [] };
-const readChoices = (filters: FilterSpec[], search: URLSearchParams) => readAddress(filters, search).choices;
+const readChoices = (filters: FilterSpec[], search: URLSearchParams) => readUrlState(filters, search).choices;
 
 describe('filters in the URL', () => {
   it('should round-trip', () => {
@@ -47,16 +47,16 @@ describe('filters in the URL', () => {
     const search = new URLSearchParams(
       'asof=zzz&f.departure=banana..&f.distance=..far&f.gone=1&f.origin=ORD',
     );
-    const address = readAddress([departure, distance, origin], search);
-    expect(address.asOf).toBeNull();
-    expect(address.choices).toEqual({ origin: { values: ['ORD'] } });
-    expect(address.problems).toEqual([
+    const urlState = readUrlState([departure, distance, origin], search);
+    expect(urlState.asOf).toBeNull();
+    expect(urlState.choices).toEqual({ origin: { values: ['ORD'] } });
+    expect(urlState.problems).toEqual([
       '“zzz” is no time, so this is the newest data.',
       'Departure: “banana” is no day.',
       'Distance: “far” is no number.',
       'This dashboard has no filter “gone”.',
     ]);
-    expect(address.wrong).toEqual(['asof', 'f.departure', 'f.distance', 'f.gone']);
+    expect(urlState.invalidKeys).toEqual(['asof', 'f.departure', 'f.distance', 'f.gone']);
   });
 
   it('should omit the filters that a chart ignores', () => {
@@ -155,7 +155,7 @@ describe('placed', () => {
   const chart = (name: string, type: ChartSpec['type'] = 'Bar'): ChartSpec => ({ name, type });
 
   it('should append charts missing from the layout, without overlap', () => {
-    const items = placed(
+    const items = completeLayout(
       [chart('a'), chart('b'), chart('c'), chart('d')],
       [{ chart: 'b', x: 0, y: 0, w: 12, h: 10 }],
     );
@@ -168,7 +168,7 @@ describe('placed', () => {
   });
 });
 
-const answer = (at: number, cacheHit: boolean): ChartData =>
+const response = (at: number, cacheHit: boolean): ChartData =>
   ({
     freshness: { snapshotEpochMillis: at, cacheHit },
     stats: { cpuMicros: 500_000, tables: [{ name: 't', snapshotId: String(at), committedEpochMillis: at }] },
@@ -176,7 +176,7 @@ const answer = (at: number, cacheHit: boolean): ChartData =>
 
 describe('freshness', () => {
   it('should count cache hits and CPU time', () => {
-    expect(summarise([answer(5, true), answer(5, false)])).toEqual({
+    expect(summarizeFreshness([response(5, true), response(5, false)])).toEqual({
       snapshotEpochMillis: 5,
       differs: false,
       charts: 2,
@@ -186,11 +186,11 @@ describe('freshness', () => {
   });
 
   it('should detect two snapshots of one table', () => {
-    expect(summarise([answer(5, true), answer(6, true)]).differs).toBe(true);
+    expect(summarizeFreshness([response(5, true), response(6, true)]).differs).toBe(true);
   });
 
   it('should track the newest snapshot of each table', () => {
-    expect([...tablesRead([answer(5, true), answer(7, true), answer(6, true)])]).toEqual([['t', 7]]);
+    expect([...tablesRead([response(5, true), response(7, true), response(6, true)])]).toEqual([['t', 7]]);
   });
 
   it('should account for the whole time', () => {

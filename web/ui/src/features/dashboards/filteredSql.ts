@@ -1,5 +1,5 @@
 import type { FilterSpec } from '../../api/types.ts';
-import { quoted, tableName } from '../../ui/sql.ts';
+import { quoteIdentifier, tableName } from '../../ui/sql.ts';
 import { type Choices, isSet } from './urlState.ts';
 
 const text = (value: string) => `'${value.replaceAll("'", "''")}'`;
@@ -8,7 +8,7 @@ const DAY = /^\d{4}-\d{2}-\d{2}$/;
 /** Returns the predicates of a filter on a column, equivalent to those that the server applies. */
 function conditions(filter: FilterSpec, column: string, choices: Choices): string[] {
   const { values = [], min, max } = choices[filter.name] ?? {};
-  const name = quoted(column);
+  const name = quoteIdentifier(column);
   const named = values.filter((value) => value !== null);
   const either = [
     named.length > 0 && `${name} IN (${named.map(text).join(', ')})`,
@@ -34,7 +34,7 @@ export function filteredSql(
   namespace = 'default',
 ): string {
   const tables = new Map<string, string[]>();
-  for (const filter of filters.filter((one) => isSet(choices[one.name]))) {
+  for (const filter of filters.filter((item) => isSet(choices[item.name]))) {
     for (const { table, column } of filter.targets) {
       // A CTE cannot shadow a qualified name, so tables of other namespaces are skipped.
       const name = table.startsWith(`${namespace}.`) ? table.slice(namespace.length + 1) : table;
@@ -43,11 +43,11 @@ export function filteredSql(
     }
   }
   if (tables.size === 0) return sql;
-  const narrowed = [...tables].map(
+  const ctes = [...tables].map(
     ([name, parts]) =>
-      `${quoted(name)} AS (\n  SELECT * FROM ${namespace === 'default' ? 'default.' : ''}${tableName(namespace, name)}\n  WHERE ${parts.join(' AND ')}\n)`,
+      `${quoteIdentifier(name)} AS (\n  SELECT * FROM ${namespace === 'default' ? 'default.' : ''}${tableName(namespace, name)}\n  WHERE ${parts.join(' AND ')}\n)`,
   );
   const rest = /^\s*WITH\s+(?!RECURSIVE\b)/i.exec(sql);
-  const all = narrowed.join(', ');
+  const all = ctes.join(', ');
   return rest ? `WITH ${all},\n${sql.slice(rest[0].length)}` : `WITH ${all}\n${sql.trimStart()}`;
 }

@@ -13,23 +13,23 @@ export interface Freshness {
 const MICROS = 1_000_000;
 
 /** Summarizes the freshness of all charts, so that the cards need not repeat it. */
-export function summarise(answers: ChartData[]): Freshness {
+export function summarizeFreshness(results: ChartData[]): Freshness {
   const times = new Map<string, number>();
   let differs = false;
-  for (const answer of answers) {
-    for (const table of answer.stats.tables) {
+  for (const result of results) {
+    for (const table of result.stats.tables) {
       const seen = times.get(table.name);
       const at = table.committedEpochMillis ?? 0;
       if (seen !== undefined && seen !== at) differs = true;
       times.set(table.name, at);
     }
   }
-  const moments = answers.map((a) => a.freshness.snapshotEpochMillis).filter((t) => t != null);
+  const snapshotTimes = results.map((a) => a.freshness.snapshotEpochMillis).filter((t) => t != null);
   return {
-    snapshotEpochMillis: moments.length > 0 ? Math.max(...moments) : null,
+    snapshotEpochMillis: snapshotTimes.length > 0 ? Math.max(...snapshotTimes) : null,
     differs,
-    charts: answers.length,
-    cached: answers.filter((a) => a.freshness.cacheHit).length,
-    coreSeconds: answers.reduce((sum, a) => sum + (a.freshness.cacheHit ? 0 : a.stats.cpuMicros), 0) / MICROS,
+    charts: results.length,
+    cached: results.filter((a) => a.freshness.cacheHit).length,
+    coreSeconds: results.reduce((sum, a) => sum + (a.freshness.cacheHit ? 0 : a.stats.cpuMicros), 0) / MICROS,
   };
 }

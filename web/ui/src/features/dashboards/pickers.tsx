@@ -33,15 +33,15 @@ export function RangeFilter(props: RangeFilterProps) {
   return (
     <AntTheme>
       {filter.type === 'DateRange' ? (
-        <Days {...props} min={min} max={max} />
+        <DateRange {...props} min={min} max={max} />
       ) : (
-        <Numbers {...props} min={Number(min)} max={Number(max)} />
+        <NumberRange {...props} min={Number(min)} max={Number(max)} />
       )}
     </AntTheme>
   );
 }
 
-function Days({
+function DateRange({
   filter,
   choice,
   min,
@@ -98,7 +98,13 @@ function Days({
   );
 }
 
-function Numbers({ filter, choice, min, max, onChange }: RangeFilterProps & { min: number; max: number }) {
+function NumberRange({
+  filter,
+  choice,
+  min,
+  max,
+  onChange,
+}: RangeFilterProps & { min: number; max: number }) {
   const title = filter.title ?? filter.name;
   const bound = (part: 'min' | 'max', label: string, hint: number) => (
     <label className="range-part">

@@ -27,7 +27,7 @@ export const isSet = (choice: FilterChoice | undefined) =>
   choice !== undefined && ((choice.values?.length ?? 0) > 0 || choice.min != null || choice.max != null);
 
 /** The dashboard state that is encoded in the URL. */
-export interface Address {
+export interface UrlState {
   /**
    * Values by filter name. A cleared filter that has a default is present but empty, to override the default.
    */
@@ -36,48 +36,49 @@ export interface Address {
   asOf: string | null;
   /** A message for each invalid URL parameter; `invalidKeys` has the parameter names. */
   problems: string[];
-  wrong: string[];
+  invalidKeys: string[];
 }
 
 /** Parses the URL. Invalid parameters are ignored and reported. */
-export function readAddress(filters: FilterSpec[], search: URLSearchParams): Address {
-  const address: Address = { choices: {}, asOf: null, problems: [], wrong: [] };
-  const refuse = (key: string, problem: string) => {
-    address.wrong.push(key);
-    address.problems.push(problem);
+export function readUrlState(filters: FilterSpec[], search: URLSearchParams): UrlState {
+  const state: UrlState = { choices: {}, asOf: null, problems: [], invalidKeys: [] };
+  const reject = (key: string, problem: string) => {
+    state.invalidKeys.push(key);
+    state.problems.push(problem);
   };
   const asOf = search.get('asof');
   if (asOf && Number.isNaN(Date.parse(asOf)))
-    refuse('asof', `“${asOf}” is not a valid timestamp, so the latest data is shown.`);
-  else if (asOf) address.asOf = new Date(asOf).toISOString();
+    reject('asof', `“${asOf}” is not a valid timestamp, so the latest data is shown.`);
+  else if (asOf) state.asOf = new Date(asOf).toISOString();
   for (const filter of filters) {
     const key = PREFIX + filter.name;
-    const given = search.getAll(key);
-    const choice = given.length === 0 ? filter.default : parse(filter, given);
-    const wrong = choice && wrongBound(filter, choice);
-    if (wrong) refuse(key, `${filter.title ?? filter.name}: “${wrong}” is not a valid ${boundName(filter)}.`);
-    else if (choice && isSet(choice)) address.choices[filter.name] = choice;
-    else if (isSet(filter.default ?? undefined)) address.choices[filter.name] = {};
+    const params = search.getAll(key);
+    const choice = params.length === 0 ? filter.default : parse(filter, params);
+    const invalid = choice && invalidBound(filter, choice);
+    if (invalid)
+      reject(key, `${filter.title ?? filter.name}: “${invalid}” is not a valid ${boundName(filter)}.`);
+    else if (choice && isSet(choice)) state.choices[filter.name] = choice;
+    else if (isSet(filter.default ?? undefined)) state.choices[filter.name] = {};
   }
   for (const key of new Set(search.keys())) {
     const name = key.startsWith(PREFIX) ? key.slice(PREFIX.length) : null;
     if (name !== null && !filters.some((filter) => filter.name === name))
-      refuse(key, `This dashboard has no filter “${name}”.`);
+      reject(key, `This dashboard has no filter “${name}”.`);
   }
-  return address;
+  return state;
 }
 
 const boundName = (filter: FilterSpec) => (filter.type === 'DateRange' ? 'date' : 'number');
 
-function wrongBound(filter: FilterSpec, choice: FilterChoice): string | undefined {
-  const isRight = (text: string) =>
+function invalidBound(filter: FilterSpec, choice: FilterChoice): string | undefined {
+  const isValid = (text: string) =>
     filter.type === 'DateRange' ? isDay(text) : text.trim() !== '' && Number.isFinite(Number(text));
-  return [choice.min, choice.max].find((bound): bound is string => bound != null && !isRight(bound));
+  return [choice.min, choice.max].find((bound): bound is string => bound != null && !isValid(bound));
 }
 
-function parse(filter: FilterSpec, given: string[]): FilterChoice {
-  if (filter.type === 'Values') return { values: given.filter((value) => value !== '').map(readValue) };
-  const [min, max] = (given[0] ?? '').split(BETWEEN);
+function parse(filter: FilterSpec, params: string[]): FilterChoice {
+  if (filter.type === 'Values') return { values: params.filter((value) => value !== '').map(readValue) };
+  const [min, max] = (params[0] ?? '').split(BETWEEN);
   return { ...(min && { min }), ...(max && { max }) };
 }
 

@@ -6,7 +6,7 @@ import { rowsToRender } from '../charts/data.ts';
 import { type Choices, choicesFor, isSet } from './urlState.ts';
 
 /** The dashboard state that determines the data of its charts. */
-export interface Asked {
+export interface ChartContext {
   slug: string;
   choices: Choices;
   asOf: string | null;
@@ -15,7 +15,7 @@ export interface Asked {
   everySeconds: number;
 }
 
-export interface ChartAnswer {
+export interface ChartResult {
   data: ChartData;
   /** The request latency, as measured in the browser. */
   fetchMillis: number;
@@ -31,19 +31,19 @@ export const chartKey = (slug: string, chart: string, choices: Choices, asOf: st
 ];
 
 /** Returns the query options (cache key and fetch function) for the data of one chart. */
-export function chartQuery(chart: ChartSpec, asked: Asked, refresh: () => boolean = () => false) {
-  const choices = choicesFor(asked.choices, chart.ignoreFilters);
+export function chartQuery(chart: ChartSpec, context: ChartContext, refresh: () => boolean = () => false) {
+  const choices = choicesFor(context.choices, chart.ignoreFilters);
   return {
-    queryKey: [...chartKey(asked.slug, chart.name, choices, asked.asOf), asked.refresh],
-    queryFn: async ({ signal }: { signal: AbortSignal }): Promise<ChartAnswer> => {
+    queryKey: [...chartKey(context.slug, chart.name, choices, context.asOf), context.refresh],
+    queryFn: async ({ signal }: { signal: AbortSignal }): Promise<ChartResult> => {
       const started = performance.now();
       const body = {
         filters: choices,
         rowsMax: rowsToRender(chart),
-        ...(asked.asOf && { asOf: asked.asOf }),
+        ...(context.asOf && { asOf: context.asOf }),
         ...(refresh() && { refresh: true }),
       };
-      const data = await loadChartData(asked.slug, chart.name, body, signal);
+      const data = await loadChartData(context.slug, chart.name, body, signal);
       return { data, fetchMillis: performance.now() - started };
     },
     staleTime: Number.POSITIVE_INFINITY,
@@ -51,42 +51,50 @@ export function chartQuery(chart: ChartSpec, asked: Asked, refresh: () => boolea
 }
 
 /** All rows of a chart's query as a file, including those that the chart omits. */
-export const loadRowsFile = (type: 'CSV' | 'Excel', chart: ChartSpec, { slug, choices, asOf }: Asked) =>
+export const loadRowsFile = (
+  type: 'CSV' | 'Excel',
+  chart: ChartSpec,
+  { slug, choices, asOf }: ChartContext,
+) =>
   (type === 'CSV' ? loadChartCsv : loadWorkbook)(slug, chart.name, {
     filters: choicesFor(choices, chart.ignoreFilters),
     ...(asOf && { asOf }),
   });
 
 /** Loads the data of one chart. The previous result remains while a request with new filters is pending. */
-export function useChartData(chart: ChartSpec, asked: Asked) {
-  const refreshed = useRef(asked.refresh);
-  const { queryFn, ...rest } = chartQuery(chart, asked, () => asked.refresh !== refreshed.current);
+export function useChartData(chart: ChartSpec, context: ChartContext) {
+  const refreshed = useRef(context.refresh);
+  const { queryFn, ...rest } = chartQuery(chart, context, () => context.refresh !== refreshed.current);
   return useQuery({
     ...rest,
-    queryFn: async (context) => {
-      const answer = await queryFn(context);
-      refreshed.current = asked.refresh;
-      return answer;
+    queryFn: async (queryContext) => {
+      const result = await queryFn(queryContext);
+      refreshed.current = context.refresh;
+      return result;
     },
     placeholderData: keepPreviousData,
-    ...(asked.everySeconds > 0 && { refetchInterval: asked.everySeconds * 1000 }),
+    ...(context.everySeconds > 0 && { refetchInterval: context.everySeconds * 1000 }),
   });
 }
 
 /** Loads a chart's data without the dashboard filters, for comparison. Runs only if a filter applies. */
-export function useUnfiltered(chart: ChartSpec, asked: Asked): ChartData | undefined {
+export function useUnfiltered(chart: ChartSpec, context: ChartContext): ChartData | undefined {
   const comparable = ['TimeSeries', 'Line', 'BigNumber'].includes(chart.type) && !chart.encoding?.compare;
-  const own = choicesFor(asked.choices, chart.ignoreFilters);
+  const own = choicesFor(context.choices, chart.ignoreFilters);
   const wanted = comparable && Object.values(own).some(isSet);
   // Send each filter as empty, because the server applies the default of an absent filter.
   const none = Object.fromEntries(Object.keys(own).map((name) => [name, {}]));
   const query = useQuery({
-    queryKey: [...chartKey(asked.slug, chart.name, none, asked.asOf), asked.refresh],
-    queryFn: async ({ signal }): Promise<ChartAnswer> => {
+    queryKey: [...chartKey(context.slug, chart.name, none, context.asOf), context.refresh],
+    queryFn: async ({ signal }): Promise<ChartResult> => {
       const started = performance.now();
-      const body = { filters: none, rowsMax: rowsToRender(chart), ...(asked.asOf && { asOf: asked.asOf }) };
+      const body = {
+        filters: none,
+        rowsMax: rowsToRender(chart),
+        ...(context.asOf && { asOf: context.asOf }),
+      };
       return {
-        data: await loadChartData(asked.slug, chart.name, body, signal),
+        data: await loadChartData(context.slug, chart.name, body, signal),
         fetchMillis: performance.now() - started,
       };
     },

@@ -7,9 +7,9 @@ const EVERY_MILLIS = 30_000;
 const TABLES_MAX = 10;
 
 /** Returns the tables that the charts read, each with the newest commit time that any chart shows. */
-export function tablesRead(answers: ChartData[]): Map<string, number> {
+export function tablesRead(results: ChartData[]): Map<string, number> {
   const tables = new Map<string, number>();
-  for (const { name, committedEpochMillis: at } of answers.flatMap((answer) => answer.stats.tables)) {
+  for (const { name, committedEpochMillis: at } of results.flatMap((result) => result.stats.tables)) {
     if (at != null) tables.set(name, Math.max(at, tables.get(name) ?? 0));
   }
   return tables;
@@ -19,9 +19,9 @@ export function tablesRead(answers: ChartData[]): Map<string, number> {
  * Reloads the charts of an open dashboard when one of their tables has a newer snapshot. Polls only snapshot
  * lists, so an unchanged table costs no query. Pauses while the page is hidden.
  */
-export function useNewData(slug: string, answers: ChartData[], on: boolean) {
+export function useReloadOnNewData(slug: string, results: ChartData[], on: boolean) {
   const client = useQueryClient();
-  const tables = [...tablesRead(answers)].slice(0, TABLES_MAX);
+  const tables = [...tablesRead(results)].slice(0, TABLES_MAX);
   const names = tables.map(([name]) => name).sort();
   const newest = useQuery({
     queryKey: ['newest', ...names],

@@ -7,7 +7,7 @@ const NAMES_SHOWN = 3;
 const MIDNIGHT = /^\d{4}-\d{2}-\d{2}[ T]00:00:00$/;
 
 /** Formats a filter value for display: blank strings are quoted, and midnight is shown as a date. */
-export function valueWords(value: string | null): string {
+export function valueLabel(value: string | null): string {
   if (value === null) return 'null';
   if (value.trim() === '') return `'${value}'`;
   const time = MIDNIGHT.test(value) ? toTime(value) : null;
@@ -18,7 +18,7 @@ export function valueWords(value: string | null): string {
 export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined): string {
   if (!choice || !isSet(choice)) return 'Any';
   if (filter.type === 'Values') {
-    const values = (choice.values ?? []).map(valueWords);
+    const values = (choice.values ?? []).map(valueLabel);
     return values.length > NAMES_SHOWN ? `${values.length} values` : values.join(', ');
   }
   const period = periodOf(choice);
@@ -40,8 +40,8 @@ export function describeChoices(filters: FilterSpec[], choices: Choices): string
     .filter((filter) => isSet(choices[filter.name]))
     .map((filter) => {
       const choice = choices[filter.name];
-      const words = choice?.values?.map(valueWords).join(' or ') || choiceText(filter, choice);
-      return `${filter.title ?? filter.name} ${words}`;
+      const text = choice?.values?.map(valueLabel).join(' or ') || choiceText(filter, choice);
+      return `${filter.title ?? filter.name} ${text}`;
     })
     .join(' and ');
 }

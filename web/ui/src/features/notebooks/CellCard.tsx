@@ -24,15 +24,15 @@ import { Menu } from '../../ui/Menu.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
 import { useOpenJob } from '../console/openJob.ts';
-import { progressWords } from '../console/progress.ts';
+import { progressLabels } from '../console/progress.ts';
 import { useSession } from '../session/session.ts';
 import { failureOfRun } from './background.ts';
 import { CellComments } from './CellComments.tsx';
 import type { Point } from './CodeEditor.tsx';
-import { openOnes, type Thread } from './comments.ts';
-import { dragHandle, dropPlace } from './drag.ts';
+import { openThreads, type Thread } from './comments.ts';
+import { dragHandle, dropTarget } from './drag.ts';
 import { cellTitle, textOf } from './notebook.ts';
-import type { Person } from './people.ts';
+import type { Collaborator } from './people.ts';
 import { ResultChart } from './ResultChart.tsx';
 import { type CellResult, cancelCell, isStale, resultOf, useProgress, useResult } from './results.ts';
 import { OpenDraft } from './useDraft.ts';
@@ -44,9 +44,9 @@ export interface CellActions {
   select: (name: string) => void;
   run: (name: string) => void;
   /** Runs the cell in the background, on a worker. */
-  runLater: (name: string) => void;
+  runInBackground: (name: string) => void;
   cancelRun: (run: CellProgress) => void;
-  runOn: (name: string) => void;
+  runFromHere: (name: string) => void;
   /** Shows or hides the comments of the cell. */
   comment: (name: string) => void;
   /** Runs the cell and focuses the next one. */
@@ -63,7 +63,7 @@ export interface CellActions {
 }
 
 /** The notebook with the user's parameter values. A context, so that typing re-renders only one cell. */
-export const AskedNotebook = createContext<NotebookSpec | null>(null);
+export const BoundNotebook = createContext<NotebookSpec | null>(null);
 
 interface CellProps {
   slug: string;
@@ -74,27 +74,27 @@ interface CellProps {
   /** The latest background run of the cell, unless it succeeded. */
   run: CellProgress | undefined;
   /** The error from submitting a background run, if any. */
-  refused: unknown;
+  submitError: unknown;
   /** Other users whose focus is on this cell. */
-  people: Person[];
+  collaborators: Collaborator[];
   /** The comment threads on this cell. */
   threads: Thread[];
   /** Whether the comments are shown. */
   commenting: boolean;
-  act: CellActions;
+  actions: CellActions;
 }
 
 /** One notebook cell: Markdown text, a query with its result, or a chart. */
 export const CellCard = memo(function CellCard(props: CellProps) {
-  const { cell, editable, act } = props;
+  const { cell, editable, actions } = props;
   const { name } = cell;
   const onKey = (event: React.KeyboardEvent) => {
     const own = event.target === event.currentTarget;
     const arrow = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-    if (event.key === 'Enter' && event.shiftKey && own) act.next(name);
+    if (event.key === 'Enter' && event.shiftKey && own) actions.next(name);
     else if (event.key === 'Enter' && own)
-      act[event.ctrlKey || event.metaKey || !editable ? 'run' : 'edit'](name);
-    else if (editable && own && event.altKey && arrow) act.step(name, arrow);
+      actions[event.ctrlKey || event.metaKey || !editable ? 'run' : 'edit'](name);
+    else if (editable && own && event.altKey && arrow) actions.step(name, arrow);
     else return;
     event.preventDefault();
   };
@@ -105,15 +105,15 @@ export const CellCard = memo(function CellCard(props: CellProps) {
       aria-label={cellTitle(cell)}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the cell is moved, run and edited with the keyboard.
       tabIndex={0}
-      onFocus={() => act.select(name)}
+      onFocus={() => actions.select(name)}
       onKeyDown={onKey}
-      {...(editable && dropPlace(name, act.drop))}
+      {...(editable && dropTarget(name, actions.drop))}
     >
-      {props.people.length > 0 && (
+      {props.collaborators.length > 0 && (
         <p className="cell-people">
-          {props.people.map(({ name: person, color }) => (
-            <span key={person} style={{ background: color }}>
-              {person}
+          {props.collaborators.map(({ name: collaboratorName, color }) => (
+            <span key={collaboratorName} style={{ background: color }}>
+              {collaboratorName}
             </span>
           ))}
         </p>
@@ -127,8 +127,8 @@ export const CellCard = memo(function CellCard(props: CellProps) {
 });
 
 /** Toggles the comments and shows the number of open threads. */
-function CommentButton({ cell, threads, commenting, act }: CellProps) {
-  const open = openOnes(threads).length;
+function CommentButton({ cell, threads, commenting, actions }: CellProps) {
+  const open = openThreads(threads).length;
   const label = open > 0 ? `${open} comments on ${cell.name}` : `Comment on ${cell.name}`;
   return (
     <button
@@ -137,7 +137,7 @@ function CommentButton({ cell, threads, commenting, act }: CellProps) {
       aria-label={label}
       aria-expanded={commenting}
       title={`${label} (c)`}
-      onClick={() => act.comment(cell.name)}
+      onClick={() => actions.comment(cell.name)}
     >
       <MessageSquare size={14} aria-hidden="true" />
       {open > 0 && open}
@@ -146,7 +146,7 @@ function CommentButton({ cell, threads, commenting, act }: CellProps) {
 }
 
 /** The drag handle and menu of a cell. */
-function CellTools({ cell, act }: CellProps) {
+function CellTools({ cell, actions }: CellProps) {
   const { name } = cell;
   const icon = (Icon: typeof Play) => <Icon size={14} aria-hidden="true" />;
   return (
@@ -156,17 +156,21 @@ function CellTools({ cell, act }: CellProps) {
         button={icon(Ellipsis)}
         buttonClass="btn ghost small icon"
         items={[
-          { label: 'Edit', icon: icon(Pencil), keys: 'Enter', run: () => act.edit(name) },
+          { label: 'Edit', icon: icon(Pencil), keys: 'Enter', run: () => actions.edit(name) },
           ...(cell.type === 'Query'
             ? [
-                { label: 'Run from here', icon: icon(Play), run: () => act.runOn(name) },
-                { label: 'Run in the background', icon: icon(Clock), run: () => act.runLater(name) },
+                { label: 'Run from here', icon: icon(Play), run: () => actions.runFromHere(name) },
+                {
+                  label: 'Run in the background',
+                  icon: icon(Clock),
+                  run: () => actions.runInBackground(name),
+                },
               ]
             : []),
-          { label: 'Move up', icon: icon(ArrowUp), keys: 'Alt ↑', run: () => act.step(name, -1) },
-          { label: 'Move down', icon: icon(ArrowDown), keys: 'Alt ↓', run: () => act.step(name, 1) },
-          { label: 'Duplicate', icon: icon(Copy), run: () => act.duplicate(name) },
-          { label: 'Remove', icon: icon(Trash2), keys: 'd d', run: () => act.remove(name) },
+          { label: 'Move up', icon: icon(ArrowUp), keys: 'Alt ↑', run: () => actions.step(name, -1) },
+          { label: 'Move down', icon: icon(ArrowDown), keys: 'Alt ↓', run: () => actions.step(name, 1) },
+          { label: 'Duplicate', icon: icon(Copy), run: () => actions.duplicate(name) },
+          { label: 'Remove', icon: icon(Trash2), keys: 'd d', run: () => actions.remove(name) },
         ]}
       />
       <span className="grip" title="Drag to move (Alt+arrow keys)" {...dragHandle(name)}>
@@ -177,10 +181,10 @@ function CellTools({ cell, act }: CellProps) {
 }
 
 /** The editable name of a cell, by which other cells reference it. */
-function CellName({ cell, editable, act }: CellProps) {
+function CellName({ cell, editable, actions }: CellProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
-    if (typed !== null) act.rename(cell.name, typed);
+    if (typed !== null) actions.rename(cell.name, typed);
     setTyped(null);
   };
   if (!editable) return <h2 className="mono">{cell.name}</h2>;
@@ -207,26 +211,26 @@ function CellName({ cell, editable, act }: CellProps) {
 }
 
 function TextCell(props: CellProps) {
-  const { cell, editable, editing, act } = props;
+  const { cell, editable, editing, actions } = props;
   const text = textOf(cell);
   if (editing) {
     return (
-      <Editing
+      <CellEditor
         kind="Text"
         {...props}
         editing={editing}
         label={`Markdown of ${cell.name}`}
-        onRun={act.leave}
+        onRun={actions.leave}
       />
     );
   }
   return (
     <>
-      <div className={`cell-tools ${openOnes(props.threads).length > 0 ? 'shown' : ''}`}>
+      <div className={`cell-tools ${openThreads(props.threads).length > 0 ? 'shown' : ''}`}>
         <CommentButton {...props} />
         {editable && <CellTools {...props} />}
       </div>
-      <Clickable on={editable} onPoint={(point) => act.edit(cell.name, point)}>
+      <Clickable on={editable} onPoint={(point) => actions.edit(cell.name, point)}>
         {text.trim() ? (
           <Markdown text={text} />
         ) : (
@@ -254,8 +258,8 @@ function Clickable({
     <div
       className="writable"
       onClick={(event) => {
-        const marked = window.getSelection()?.isCollapsed === false;
-        if (!marked && !(event.target as Element).closest('a'))
+        const hasSelection = window.getSelection()?.isCollapsed === false;
+        if (!hasSelection && !(event.target as Element).closest('a'))
           onPoint({ x: event.clientX, y: event.clientY });
       }}
     >
@@ -264,7 +268,7 @@ function Clickable({
   );
 }
 
-interface EditingProps extends CellProps {
+interface CellEditorProps extends CellProps {
   kind: 'Text' | 'Query';
   label: string;
   editing: { point: Point | null };
@@ -273,7 +277,7 @@ interface EditingProps extends CellProps {
   onRun: (name: string) => void;
 }
 
-function Editing({ kind, slug, cell, editing, label, error, catalog, act, onRun }: EditingProps) {
+function CellEditor({ kind, slug, cell, editing, label, error, catalog, actions, onRun }: CellEditorProps) {
   const client = useQueryClient();
   const { name } = cell;
   const text = useContext(OpenDraft)?.textOf(name);
@@ -290,8 +294,8 @@ function Editing({ kind, slug, cell, editing, label, error, catalog, act, onRun 
         catalog={catalog}
         error={error ?? null}
         onRun={() => onRun(name)}
-        onNext={() => act.next(name)}
-        onLeave={() => act.leave(name)}
+        onNext={() => actions.next(name)}
+        onLeave={() => actions.leave(name)}
         onCancel={() => void cancelCell(client, slug, name)}
       />
     </Suspense>
@@ -299,18 +303,18 @@ function Editing({ kind, slug, cell, editing, label, error, catalog, act, onRun 
 }
 
 /** Shows the progress of a background run to all editors of the notebook. */
-function BackgroundState({ run, act }: { run: CellProgress; act: CellActions }) {
+function BackgroundState({ run, actions }: { run: CellProgress; actions: CellActions }) {
   const { principal, admin } = useSession().data ?? {};
   const own = run.principal === principal;
   const known = run.percent >= 0 ? `${Math.round(run.percent)}%` : 'Running';
-  const words = run.state === 'QUEUED' ? ['Waiting for a worker'] : [known, run.message];
+  const labels = run.state === 'QUEUED' ? ['Waiting for a worker'] : [known, run.message];
   return (
     <>
       <span className="sm mut tn" role="status" title="Keeps running if you close this page.">
-        {[own ? 'In the background' : `Started by ${run.principal}`, ...words].filter(Boolean).join(' · ')}
+        {[own ? 'In the background' : `Started by ${run.principal}`, ...labels].filter(Boolean).join(' · ')}
       </span>
       {(own || admin) && (
-        <button type="button" className="btn small" onClick={() => act.cancelRun(run)}>
+        <button type="button" className="btn small" onClick={() => actions.cancelRun(run)}>
           <Square size={12} aria-hidden="true" />
           Cancel
         </button>
@@ -320,9 +324,9 @@ function BackgroundState({ run, act }: { run: CellProgress; act: CellActions }) 
 }
 
 /** Shows the run time and snapshot of a result, or the progress of a running query. */
-function RunState({ slug, cell, run, act }: CellProps) {
+function RunState({ slug, cell, run, actions }: CellProps) {
   const client = useQueryClient();
-  const asked = useContext(AskedNotebook);
+  const bound = useContext(BoundNotebook);
   const { data, isFetching } = useResult(slug, cell.name);
   const progress = useProgress(slug, cell.name).data;
   if (isFetching) {
@@ -330,7 +334,7 @@ function RunState({ slug, cell, run, act }: CellProps) {
     return (
       <>
         <span className="sm mut tn" role="status">
-          {progress ? progressWords(progress, elapsed).join(' · ') : 'Running'}
+          {progress ? progressLabels(progress, elapsed).join(' · ') : 'Running'}
         </span>
         <button type="button" className="btn small" onClick={() => void cancelCell(client, slug, cell.name)}>
           <Square size={12} aria-hidden="true" />
@@ -339,12 +343,12 @@ function RunState({ slug, cell, run, act }: CellProps) {
       </>
     );
   }
-  if (run && !isFinal(run.state)) return <BackgroundState run={run} act={act} />;
+  if (run && !isFinal(run.state)) return <BackgroundState run={run} actions={actions} />;
   if (!data) return null;
-  return <Ran result={data} stale={asked !== null && isStale(data, asked, cell)} />;
+  return <RunSummary result={data} stale={bound !== null && isStale(data, bound, cell)} />;
 }
 
-function Ran({ result, stale }: { result: CellResult; stale: boolean }) {
+function RunSummary({ result, stale }: { result: CellResult; stale: boolean }) {
   const { stats, submittedEpochMillis } = result.status;
   const snapshot = Math.max(0, ...stats.tables.map((table) => table.committedEpochMillis ?? 0));
   const when = dateTime(submittedEpochMillis);
@@ -367,14 +371,14 @@ function Ran({ result, stale }: { result: CellResult; stale: boolean }) {
   );
 }
 
-function RunButton({ name, busy, act }: { name: string; busy: boolean; act: CellActions }) {
+function RunButton({ name, busy, actions }: { name: string; busy: boolean; actions: CellActions }) {
   return (
     <button
       type="button"
       className="btn small"
       title="Run (Ctrl Enter), run and go to the next cell (Shift Enter)"
       disabled={busy}
-      onClick={() => act.run(name)}
+      onClick={() => actions.run(name)}
     >
       <Play size={12} aria-hidden="true" />
       {busy ? 'Running' : 'Run'}
@@ -399,18 +403,20 @@ function AllRows({ result: { status, rows } }: { result: CellResult }) {
 }
 
 function QueryCell(props: CellProps) {
-  const { slug, cell, editable, editing, failure, run, refused, act } = props;
+  const { slug, cell, editable, editing, failure, run, submitError, actions } = props;
   const query = useResult(slug, cell.name);
-  const asked = useContext(AskedNotebook);
-  const later = refused ?? failureOfRun(run, query.data?.status.submittedEpochMillis);
-  const error = query.isFetching ? null : (query.error ?? later ?? (query.data ? null : (failure ?? null)));
+  const bound = useContext(BoundNotebook);
+  const backgroundError = submitError ?? failureOfRun(run, query.data?.status.submittedEpochMillis);
+  const error = query.isFetching
+    ? null
+    : (query.error ?? backgroundError ?? (query.data ? null : (failure ?? null)));
   return (
     <>
       <div className="card-head">
         <CellName {...props} />
         <span className="grow" />
         <RunState {...props} />
-        <RunButton name={cell.name} busy={query.isFetching} act={act} />
+        <RunButton name={cell.name} busy={query.isFetching} actions={actions} />
         <CommentButton {...props} />
         {editable && <CellTools {...props} />}
       </div>
@@ -420,7 +426,7 @@ function QueryCell(props: CellProps) {
           {editing ? (
             <StatementEditor {...props} editing={editing} error={error instanceof WeirError ? error : null} />
           ) : (
-            <Clickable on={editable} onPoint={(point) => act.edit(cell.name, point)}>
+            <Clickable on={editable} onPoint={(point) => actions.edit(cell.name, point)}>
               <Sql text={textOf(cell).trim() || '-- Write SQL here'} label={`SQL of ${cell.name}`} />
             </Clickable>
           )}
@@ -430,7 +436,7 @@ function QueryCell(props: CellProps) {
             <ResultChart
               spec={{ name: cell.name, title: `Result of ${cell.name}`, type: 'Table' }}
               result={query.data}
-              notebook={asked}
+              notebook={bound}
             />
           </div>
         )}
@@ -443,12 +449,12 @@ function QueryCell(props: CellProps) {
 
 /** The SQL editor of a cell. Completes catalog tables and the query cells above. */
 function StatementEditor(props: CellProps & { editing: { point: Point | null }; error: WeirError | null }) {
-  const { slug, cell, act } = props;
+  const { slug, cell, actions } = props;
   const client = useQueryClient();
-  const asked = useContext(AskedNotebook);
+  const bound = useContext(BoundNotebook);
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog }).data;
-  const at = asked?.cells.findIndex((each) => each.name === cell.name) ?? 0;
-  const above = (asked?.cells ?? []).slice(0, at).filter((each) => each.type === 'Query');
+  const at = bound?.cells.findIndex((each) => each.name === cell.name) ?? 0;
+  const above = (bound?.cells ?? []).slice(0, at).filter((each) => each.type === 'Query');
   const names = above.map((each) => each.name).join();
   const known = useMemo(() => {
     const tables = names
@@ -461,19 +467,23 @@ function StatementEditor(props: CellProps & { editing: { point: Point | null }; 
       }));
     return catalog && { ...catalog, namespaces: withTables(catalog, tables) };
   }, [catalog, client, names, slug]);
-  return <Editing kind="Query" {...props} label={`SQL of ${cell.name}`} catalog={known} onRun={act.run} />;
+  return (
+    <CellEditor kind="Query" {...props} label={`SQL of ${cell.name}`} catalog={known} onRun={actions.run} />
+  );
 }
 
 const withTables = ({ namespaces }: Catalog, tables: Catalog['namespaces'][number]['tables']) =>
-  namespaces.map((one) => (one.name === 'default' ? { ...one, tables: [...tables, ...one.tables] } : one));
+  namespaces.map((item) =>
+    item.name === 'default' ? { ...item, tables: [...tables, ...item.tables] } : item,
+  );
 
 function ChartCell(props: CellProps) {
-  const { slug, cell, editable, act } = props;
-  const asked = useContext(AskedNotebook);
+  const { slug, cell, editable, actions } = props;
+  const bound = useContext(BoundNotebook);
   const source = cell.chart?.query ?? '';
   const query = useResult(slug, source);
   if (!cell.chart) return null;
-  const sourceCell = asked?.cells.find((each) => each.name === source);
+  const sourceCell = bound?.cells.find((each) => each.name === source);
   return (
     <>
       <div className="card-head">
@@ -483,16 +493,16 @@ function ChartCell(props: CellProps) {
         {sourceCell &&
           query.data &&
           !query.isFetching &&
-          isStale(query.data, asked as NotebookSpec, sourceCell) && (
+          isStale(query.data, bound as NotebookSpec, sourceCell) && (
             <span className="tag warn">out of date</span>
           )}
-        <RunButton name={cell.name} busy={query.isFetching} act={act} />
+        <RunButton name={cell.name} busy={query.isFetching} actions={actions} />
         <CommentButton {...props} />
         {editable && <CellTools {...props} />}
       </div>
       <div className={query.data ? 'cell-chart' : ''}>
         {query.data ? (
-          <ResultChart spec={{ ...cell.chart, name: cell.name }} result={query.data} notebook={asked} />
+          <ResultChart spec={{ ...cell.chart, name: cell.name }} result={query.data} notebook={bound} />
         ) : (
           <p className="note mut">
             {query.isFetching ? `Running ${source}.` : `Run ${source} to see the chart.`}

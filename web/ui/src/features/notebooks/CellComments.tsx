@@ -3,17 +3,17 @@ import { Fragment, useEffect, useRef, useState } from 'react';
 import {
   addNotebookComment,
   deleteNotebookComment,
-  findNotebookPeople,
+  findNotebookUsers,
   resolveNotebookComment,
 } from '../../api/index.ts';
 import type { Comment } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ago, dateTime } from '../../ui/format.ts';
 import { Trash2 } from '../../ui/icons.ts';
-import { commentsKey, nameAt, openOnes, partsOf, type Thread } from './comments.ts';
+import { commentsKey, mentionAt, openThreads, splitMentions, type Thread } from './comments.ts';
 import './comments.css';
 
-const LETTERS_MAX = 5000;
+const COMMENT_CHARACTERS_MAX = 5000;
 
 interface CellCommentsProps {
   slug: string;
@@ -25,17 +25,17 @@ interface CellCommentsProps {
 
 /** The comment threads of a cell, and a form to start another. */
 export function CellComments({ slug, cell, threads, focused = false }: CellCommentsProps) {
-  const [settled, setSettled] = useState(false);
-  const open = openOnes(threads);
-  const others = threads.length - open.length;
+  const [showResolved, setShowResolved] = useState(false);
+  const open = openThreads(threads);
+  const resolvedCount = threads.length - open.length;
   return (
     <section className="comments" aria-label={`Comments on ${cell}`}>
-      {(settled ? threads : open).map((thread) => (
+      {(showResolved ? threads : open).map((thread) => (
         <ThreadView key={thread.first.id} slug={slug} thread={thread} />
       ))}
-      {others > 0 && (
-        <button type="button" className="btn ghost small" onClick={() => setSettled(!settled)}>
-          {settled ? 'Hide' : 'Show'} {others} resolved
+      {resolvedCount > 0 && (
+        <button type="button" className="btn ghost small" onClick={() => setShowResolved(!showResolved)}>
+          {showResolved ? 'Hide' : 'Show'} {resolvedCount} resolved
         </button>
       )}
       <CommentBox slug={slug} to={{ cell }} label={`Comment on ${cell}`} button="Comment" focused={focused} />
@@ -43,7 +43,7 @@ export function CellComments({ slug, cell, threads, focused = false }: CellComme
   );
 }
 
-function ThreadView({ slug, thread: { first, answers } }: { slug: string; thread: Thread }) {
+function ThreadView({ slug, thread: { first, replies } }: { slug: string; thread: Thread }) {
   const client = useQueryClient();
   const isResolved = first.resolvedBy != null;
   const resolve = useMutation({
@@ -52,7 +52,7 @@ function ThreadView({ slug, thread: { first, answers } }: { slug: string; thread
   });
   return (
     <div className="thread">
-      {[first, ...answers].map((comment) => (
+      {[first, ...replies].map((comment) => (
         <CommentView key={comment.id} slug={slug} comment={comment} />
       ))}
       {resolve.error && <ErrorNote error={resolve.error} />}
@@ -81,7 +81,7 @@ function CommentView({ slug, comment }: { slug: string; comment: Comment }) {
     mutationFn: () => deleteNotebookComment(slug, id),
     onSettled: () => client.invalidateQueries({ queryKey: commentsKey(slug) }),
   });
-  const what = id === thread ? 'Delete the thread' : 'Delete the reply';
+  const deleteLabel = id === thread ? 'Delete the thread' : 'Delete the reply';
   return (
     <div className="comment">
       <p className="row sm">
@@ -98,8 +98,8 @@ function CommentView({ slug, comment }: { slug: string; comment: Comment }) {
           <button
             type="button"
             className="btn ghost small icon"
-            aria-label={`${what} of ${author}`}
-            title={what}
+            aria-label={`${deleteLabel} of ${author}`}
+            title={deleteLabel}
             disabled={remove.isPending}
             onClick={() => remove.mutate()}
           >
@@ -108,7 +108,7 @@ function CommentView({ slug, comment }: { slug: string; comment: Comment }) {
         )}
       </p>
       <p className="comment-text">
-        {partsOf(text).map((part, i) => (
+        {splitMentions(text).map((part, i) => (
           <Fragment key={`${i}-${part}`}>{part.startsWith('@') ? <b>{part}</b> : part}</Fragment>
         ))}
       </p>
@@ -130,16 +130,16 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
   const client = useQueryClient();
   const box = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
-  const [asked, setAsked] = useState<string | null>(null);
+  const [mention, setMention] = useState<string | null>(null);
   useEffect(() => {
     if (focused) box.current?.focus();
   }, [focused]);
-  const people = useQuery({
-    queryKey: ['notebook-people', slug, asked],
-    queryFn: () => findNotebookPeople(slug, asked ?? ''),
-    enabled: asked !== null,
+  const users = useQuery({
+    queryKey: ['notebook-people', slug, mention],
+    queryFn: () => findNotebookUsers(slug, mention ?? ''),
+    enabled: mention !== null,
   });
-  const proposed = asked === null ? [] : (people.data ?? []);
+  const suggestions = mention === null ? [] : (users.data ?? []);
   const send = useMutation({
     mutationFn: () => addNotebookComment(slug, { ...to, text }),
     onSuccess: () => {
@@ -149,13 +149,14 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
       return client.invalidateQueries({ queryKey: commentsKey(slug) });
     },
   });
-  const look = ({ value, selectionStart }: HTMLTextAreaElement) => setAsked(nameAt(value, selectionStart));
-  const take = (name: string) => {
+  const updateMention = ({ value, selectionStart }: HTMLTextAreaElement) =>
+    setMention(mentionAt(value, selectionStart));
+  const insertMention = (name: string) => {
     const area = box.current;
-    if (!area || asked === null) return;
-    const from = area.selectionStart - asked.length;
+    if (!area || mention === null) return;
+    const from = area.selectionStart - mention.length;
     setText(`${text.slice(0, from)}${name} ${text.slice(area.selectionStart)}`);
-    setAsked(null);
+    setMention(null);
     area.focus();
   };
   return (
@@ -172,28 +173,28 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
         aria-label={label}
         placeholder={`${label}. Use @name to mention a user.`}
         rows={text ? 3 : 1}
-        maxLength={LETTERS_MAX}
+        maxLength={COMMENT_CHARACTERS_MAX}
         value={text}
         onChange={({ target }) => {
           setText(target.value);
-          look(target);
+          updateMention(target);
         }}
         onKeyDown={(event) => {
-          const [first] = proposed;
-          if (first && (event.key === 'Tab' || event.key === 'Enter')) take(first.name);
+          const [first] = suggestions;
+          if (first && (event.key === 'Tab' || event.key === 'Enter')) insertMention(first.name);
           else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
             event.currentTarget.form?.requestSubmit();
-          } else if (event.key === 'Escape' && asked !== null) setAsked(null);
+          } else if (event.key === 'Escape' && mention !== null) setMention(null);
           else return;
           event.preventDefault();
           event.stopPropagation();
         }}
       />
-      {proposed.length > 0 && (
+      {suggestions.length > 0 && (
         <ul className="comment-people" aria-label="Users">
-          {proposed.map(({ name, displayName }) => (
+          {suggestions.map(({ name, displayName }) => (
             <li key={name}>
-              <button type="button" className="btn small" onClick={() => take(name)}>
+              <button type="button" className="btn small" onClick={() => insertMention(name)}>
                 {name}
                 {displayName && displayName !== name && <span className="mut">{displayName}</span>}
               </button>

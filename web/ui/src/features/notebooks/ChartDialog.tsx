@@ -6,7 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
 import { ColumnsPanel } from '../builder/ColumnsPanel.tsx';
 import { KindPicker } from '../builder/KindPicker.tsx';
-import { kindOf, lookOf, shapeOf, suggest } from '../builder/kinds.ts';
+import { appearanceOf, kindOf, shapeOf, suggestKind } from '../builder/kinds.ts';
 import { OptionsPanel } from '../builder/OptionsPanel.tsx';
 import { ResultChart } from './ResultChart.tsx';
 import { runCell, useResult } from './results.ts';
@@ -54,7 +54,7 @@ export function ChartDialog({
   useEffect(() => {
     if (chosen || !columns) return;
     const now = shapeOf(columns);
-    setChart((old) => ({ ...old, ...lookOf(suggest(now), now) }));
+    setChart((old) => ({ ...old, ...appearanceOf(suggestKind(now), now) }));
   }, [chosen, columns]);
 
   const named = { ...chart, name: 'chart' };
@@ -90,9 +90,9 @@ export function ChartDialog({
             />
           </fieldset>
           <KindPicker
-            can={(kind) => kind.fits(shape)}
+            isAvailable={(kind) => kind.fits(shape)}
             kind={kindOf(chart)}
-            onChoose={(kind) => change(lookOf(kind, shape))}
+            onChoose={(kind) => change(appearanceOf(kind, shape))}
           />
           <ColumnsPanel chart={named} columns={columns ?? []} onChange={change} />
           <OptionsPanel chart={named} columns={columns ?? []} filters={[]} onChange={change} />

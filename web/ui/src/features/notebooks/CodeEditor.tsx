@@ -8,8 +8,8 @@ import type { Text } from 'yjs';
 import type { WeirError } from '../../api/client.ts';
 import type { Catalog, NotebookSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
-import { createEditor, look, setCatalog, showError } from '../console/editorSetup.ts';
-import { ALL_LETTERS_MAX, LETTERS_MAX, lettersOf } from './notebook.ts';
+import { createEditor, editorTheme, setCatalog, showError } from '../console/editorSetup.ts';
+import { CELL_CHARACTERS_MAX, characterCount, NOTEBOOK_CHARACTERS_MAX } from './notebook.ts';
 import { OpenDraft } from './useDraft.ts';
 
 /** The screen position of the click that started editing. */
@@ -32,16 +32,16 @@ interface CodeEditorProps {
   onCancel: () => void;
 }
 
-const proseEditor = (parent: HTMLElement, doc: string, more: Extension) =>
+const proseEditor = (parent: HTMLElement, doc: string, extensions: Extension) =>
   new EditorView({
     parent,
     state: EditorState.create({
       doc,
       extensions: [
-        more,
+        extensions,
         drawSelection(),
         EditorView.lineWrapping,
-        look,
+        editorTheme,
         placeholder('Write Markdown. Press Esc to render it.'),
         keymap.of(defaultKeymap),
       ],
@@ -49,13 +49,13 @@ const proseEditor = (parent: HTMLElement, doc: string, more: Extension) =>
   });
 
 /** Returns why a cell cannot grow to `next` characters; null if it can, or if it is not growing. */
-function tooLong(next: number, now: number, spec: NotebookSpec | null): string | null {
+function lengthError(next: number, now: number, spec: NotebookSpec | null): string | null {
   if (next <= now) return null;
-  if (next > LETTERS_MAX)
-    return `a cell is limited to ${exact(LETTERS_MAX)} characters, and this one would have ${exact(next)}.`;
-  const all = (spec ? lettersOf(spec) : 0) + next - now;
-  if (all <= ALL_LETTERS_MAX) return null;
-  return `a notebook is limited to ${exact(ALL_LETTERS_MAX)} characters, and this one would have ${exact(all)}.`;
+  if (next > CELL_CHARACTERS_MAX)
+    return `a cell is limited to ${exact(CELL_CHARACTERS_MAX)} characters, and this one would have ${exact(next)}.`;
+  const all = (spec ? characterCount(spec) : 0) + next - now;
+  if (all <= NOTEBOOK_CHARACTERS_MAX) return null;
+  return `a notebook is limited to ${exact(NOTEBOOK_CHARACTERS_MAX)} characters, and this one would have ${exact(all)}.`;
 }
 
 /** The collaborative editor of one cell. Its height follows its content. */
@@ -65,20 +65,20 @@ export function CodeEditor(props: CodeEditorProps) {
   const view = useRef<EditorView>(null);
   const current = useRef(props);
   current.current = props;
-  const [refused, setRefused] = useState<string | null>(null);
+  const [rejection, setRejection] = useState<string | null>(null);
   const draft = useContext(OpenDraft);
 
   useEffect(() => {
     if (!box.current || !draft) return;
     const now = current.current;
-    const always = (run: () => void) => () => {
+    const command = (run: () => void) => () => {
       run();
       return true;
     };
-    const more = [
+    const extensions = [
       keymap.of([
-        { key: 'Mod-Enter', run: always(() => current.current.onRun()) },
-        { key: 'Shift-Enter', run: always(() => current.current.onNext()) },
+        { key: 'Mod-Enter', run: command(() => current.current.onRun()) },
+        { key: 'Shift-Enter', run: command(() => current.current.onNext()) },
         {
           key: 'Escape',
           run: ({ state }) => {
@@ -90,35 +90,35 @@ export function CodeEditor(props: CodeEditorProps) {
       ]),
       // One undo history for the whole notebook, limited to this page's own changes.
       keymap.of(yUndoManagerKeymap),
-      yCollab(text, draft.awareness, { undoManager: draft.undoing }),
+      yCollab(text, draft.awareness, { undoManager: draft.undoManager }),
       EditorState.changeFilter.of((change) => {
         // Always allow cursor moves, which leave the last error visible, and remote changes, which are
         // already applied.
         if (!change.docChanged || change.annotation(ySyncAnnotation)) return true;
-        const reason = tooLong(change.newDoc.length, change.startState.doc.length, draft.read().spec);
-        setRefused(reason);
+        const reason = lengthError(change.newDoc.length, change.startState.doc.length, draft.read().spec);
+        setRejection(reason);
         return reason === null;
       }),
       EditorView.theme({ '&': { height: 'auto' } }),
       EditorView.contentAttributes.of(() => ({ 'aria-label': current.current.label, tabindex: '0' })),
     ];
-    const made =
+    const editor =
       kind === 'Query'
         ? createEditor(
             box.current,
             text.toString(),
             now.catalog,
             { change: () => {}, run: () => {}, cancel: () => current.current.onCancel() },
-            more,
+            extensions,
           )
-        : proseEditor(box.current, text.toString(), more);
-    view.current = made;
-    const at = (now.point && made.posAtCoords(now.point)) ?? made.state.doc.length;
-    made.dispatch({ selection: { anchor: at } });
-    made.focus();
+        : proseEditor(box.current, text.toString(), extensions);
+    view.current = editor;
+    const at = (now.point && editor.posAtCoords(now.point)) ?? editor.state.doc.length;
+    editor.dispatch({ selection: { anchor: at } });
+    editor.focus();
     return () => {
       view.current = null;
-      made.destroy();
+      editor.destroy();
     };
   }, [kind, text, draft]);
 
@@ -132,9 +132,9 @@ export function CodeEditor(props: CodeEditorProps) {
   return (
     <>
       <div ref={box} className={`cell-editor ${kind === 'Text' ? 'prose' : ''}`} />
-      {refused !== null && (
+      {rejection !== null && (
         <p className="note bad" role="alert">
-          Change rejected: {refused} Load data into a table instead.
+          Change rejected: {rejection} Load data into a table instead.
         </p>
       )}
     </>

@@ -4,14 +4,14 @@ import type { Notebook, NotebookAnswer, NotebookSpec } from '../../api/types.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime, timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
-import type { Draft, View } from './draft.ts';
+import type { DraftState, NotebookDraft } from './draft.ts';
 import { NotebookMenu } from './NotebookMenu.tsx';
-import { initialsOf, type Person } from './people.ts';
+import { type Collaborator, initialsOf } from './people.ts';
 
 /** The draft of a notebook and its current state. */
-export interface Writing {
-  draft: Draft;
-  view: View;
+export interface DraftHandle {
+  draft: NotebookDraft;
+  view: DraftState;
 }
 
 function RunTimes({ status }: { status: Notebook['status'] }) {
@@ -31,35 +31,37 @@ interface HeaderProps {
   notebook: NotebookAnswer;
   spec: NotebookSpec;
   /** Null if the notebook is read-only. */
-  writing: Writing | null;
+  editor: DraftHandle | null;
   /** Other users who have the notebook open. */
-  people: Person[];
+  collaborators: Collaborator[];
   children: ReactNode;
 }
 
-const PEOPLE_SHOWN = 5;
+const COLLABORATORS_SHOWN = 5;
 
 /** The avatars of the other users who have the notebook open. */
-function People({ people }: { people: Person[] }) {
-  if (people.length === 0) return null;
-  const names = people.map(({ name }) => name).join(', ');
+function Collaborators({ collaborators }: { collaborators: Collaborator[] }) {
+  if (collaborators.length === 0) return null;
+  const names = collaborators.map(({ name }) => name).join(', ');
   return (
     <span className="people" role="img" aria-label={`Also here: ${names}`} title={`Also here: ${names}`}>
-      {people.slice(0, PEOPLE_SHOWN).map(({ name, color }) => (
+      {collaborators.slice(0, COLLABORATORS_SHOWN).map(({ name, color }) => (
         <span key={name} className="avatar" style={{ background: color }}>
           {initialsOf(name)}
         </span>
       ))}
-      {people.length > PEOPLE_SHOWN && <span className="sm mut">+{people.length - PEOPLE_SHOWN}</span>}
+      {collaborators.length > COLLABORATORS_SHOWN && (
+        <span className="sm mut">+{collaborators.length - COLLABORATORS_SHOWN}</span>
+      )}
     </span>
   );
 }
 
 /** The notebook's toolbar: title, save state, collaborators and actions. */
-export function NotebookHeader({ notebook, spec, writing, people, children }: HeaderProps) {
+export function NotebookHeader({ notebook, spec, editor, collaborators, children }: HeaderProps) {
   const folders = (spec.folder ?? '').split('/').filter(Boolean);
   const managed = Object.keys(notebook.resource.metadata.annotations ?? {}).includes('weir.dev/managed-by');
-  const { undo, redo } = writing?.view ?? {};
+  const { undo, redo } = editor?.view ?? {};
   return (
     <header className="page-head edit-head">
       <nav className="crumb" aria-label="Breadcrumb">
@@ -71,15 +73,15 @@ export function NotebookHeader({ notebook, spec, writing, people, children }: He
           </Fragment>
         ))}
         <span className="sep">/</span>
-        <h1 className={writing ? 'sr' : ''}>{spec.title}</h1>
+        <h1 className={editor ? 'sr' : ''}>{spec.title}</h1>
       </nav>
-      {writing ? (
+      {editor ? (
         <>
           <TitleInput
             title={spec.title}
-            onChange={(title) => writing.draft.change({ ...spec, title }, true)}
+            onChange={(title) => editor.draft.change({ ...spec, title }, true)}
           />
-          <SaveState view={writing.view} />
+          <SaveState view={editor.view} />
           <button
             type="button"
             className="btn ghost icon"
@@ -120,12 +122,12 @@ export function NotebookHeader({ notebook, spec, writing, people, children }: He
           <span className="grow" />
         </>
       )}
-      <People people={people} />
+      <Collaborators collaborators={collaborators} />
       <RunTimes status={notebook.resource.status} />
       <NotebookMenu
         notebook={notebook}
         spec={spec}
-        change={writing && ((next) => writing.draft.change({ ...next }))}
+        change={editor && ((next) => editor.draft.change({ ...next }))}
       />
       {children}
     </header>
@@ -150,7 +152,7 @@ function TitleInput({ title, onChange }: { title: string; onChange: (title: stri
   );
 }
 
-function SaveState({ view: { online, saving, savedAt, error, storageFull } }: { view: View }) {
+function SaveState({ view: { online, saving, savedAt, error, storageFull } }: { view: DraftState }) {
   if (error) return <span className="tag warn">not saved</span>;
   if (storageFull && !online)
     return <span className="tag warn">offline, not saved: keep this page open</span>;
@@ -172,7 +174,7 @@ function SaveState({ view: { online, saving, savedAt, error, storageFull } }: { 
 }
 
 /** Shows save errors and the outcome of merge conflicts. */
-export function SaveNotes({ writing: { draft, view } }: { writing: Writing }) {
+export function SaveNotes({ editor: { draft, view } }: { editor: DraftHandle }) {
   return (
     <>
       {view.error != null && (
@@ -207,7 +209,7 @@ export function SaveNotes({ writing: { draft, view } }: { writing: Writing }) {
             type="button"
             className="btn ghost small icon"
             aria-label="Close"
-            onClick={draft.forgetNotes}
+            onClick={draft.dismissNotes}
           >
             <X size={14} aria-hidden="true" />
           </button>

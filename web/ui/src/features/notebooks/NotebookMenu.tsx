@@ -12,7 +12,7 @@ import { saveFile } from '../../ui/saveFile.ts';
 import { NotebookShare } from './NotebookShare.tsx';
 import { resourceOf } from './notebook.ts';
 import { resultOf } from './results.ts';
-import { saveNewNotebook } from './store.ts';
+import { createNotebook } from './store.ts';
 import { notebookKey } from './useDraft.ts';
 
 const YamlDialog = lazy(() =>
@@ -41,7 +41,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
     mutationFn: () => {
       // A copy does not inherit the schedule or triggers.
       const { schedule: _, after: __, ...own } = spec;
-      return saveNewNotebook(client, { ...own, title: `${spec.title} (copy)`.slice(0, 200) });
+      return createNotebook(client, { ...own, title: `${spec.title} (copy)`.slice(0, 200) });
     },
     onSuccess: (saved) => navigate(`/n/${encodeURIComponent(saved)}`),
   });
@@ -91,7 +91,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
             {...(change && {
               edit: {
                 check: (next) => checkNotebook(slug, next),
-                take: (next) => {
+                apply: (next) => {
                   setOpen(null);
                   change(next.spec);
                 },
@@ -108,10 +108,10 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
       )}
       {open === 'delete' && (
         <DeleteDialog
-          what="notebook"
+          kind="notebook"
           title={spec.title}
           remove={() => deleteNotebook(slug)}
-          onGone={async () => {
+          onDeleted={async () => {
             navigate('/n');
             client.removeQueries({ queryKey: notebookKey(slug) });
             await client.invalidateQueries({ queryKey: ['notebooks'] });

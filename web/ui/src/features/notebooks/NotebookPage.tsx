@@ -9,37 +9,37 @@ import { ChartLine, FileText, Play, Plus, Terminal } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { useSession } from '../session/session.ts';
 import { useBackground } from './background.ts';
-import { AskedNotebook, type CellActions, CellCard } from './CellCard.tsx';
+import { BoundNotebook, type CellActions, CellCard } from './CellCard.tsx';
 import { CellComments } from './CellComments.tsx';
 import { ChartDialog } from './ChartDialog.tsx';
 import type { Point } from './CodeEditor.tsx';
 import { cellKey } from './cellKeys.ts';
-import { openOnes, useComments } from './comments.ts';
-import { dragHandle, dropPlace } from './drag.ts';
-import { NotebookHeader, SaveNotes, type Writing } from './NotebookHeader.tsx';
+import { openThreads, useComments } from './comments.ts';
+import { dragHandle, dropTarget } from './drag.ts';
+import { type DraftHandle, NotebookHeader, SaveNotes } from './NotebookHeader.tsx';
 import {
   addCell,
   CELLS_MAX,
+  cellsRemovedWith,
   cellTitle,
   changeCell,
   emptyCell,
-  goneWith,
   moveCell,
   removeCell,
   renameCell,
   withValues,
 } from './notebook.ts';
 import { newParameter, Parameters } from './Parameters.tsx';
-import type { Person } from './people.ts';
-import { useKeptResults, useRunner } from './results.ts';
-import { notebookKey, OpenDraft, useDraft } from './useDraft.ts';
+import type { Collaborator } from './people.ts';
+import { useRunner, useStoredResults } from './results.ts';
+import { notebookKey, OpenDraft, useNotebookDraft } from './useDraft.ts';
 import '../builder/builder.css';
 import '../builder/editor.css';
 import './notebooks.css';
 
 /** Polling interval for the notebook's run status. */
 const REFETCH_MILLIS = 3000;
-const NOBODY: Person[] = [];
+const NO_COLLABORATORS: Collaborator[] = [];
 const UNDO_MILLIS = 10_000;
 
 const ICONS = { Text: FileText, Query: Terminal, Chart: ChartLine };
@@ -65,46 +65,43 @@ export function NotebookPage({ slug }: { slug: string }) {
     );
   }
   if (!notebook.data || !session.data) return <Loading label="Loading the notebook" />;
-  return <Joined notebook={notebook.data} session={session.data} />;
+  return <LiveNotebook notebook={notebook.data} session={session.data} />;
 }
 
 /** Shows the live, shared document, or the saved notebook until the live document has arrived. */
-function Joined({ notebook, session }: { notebook: NotebookAnswer; session: Session }) {
-  const writing = useDraft(notebook.slug, session);
-  const { draft, view } = writing;
+function LiveNotebook({ notebook, session }: { notebook: NotebookAnswer; session: Session }) {
+  const editor = useNotebookDraft(notebook.slug, session);
+  const { draft, view } = editor;
   return (
     <OpenDraft.Provider value={draft}>
       <NotebookView
         notebook={notebook}
         spec={view.spec ?? notebook.resource.spec}
-        writing={view.editable ? writing : null}
-        people={view.people}
+        editor={view.editable ? editor : null}
+        collaborators={view.collaborators}
       />
-      {!view.editable && view.error != null && <SaveNotes writing={writing} />}
+      {!view.editable && view.error != null && <SaveNotes editor={editor} />}
     </OpenDraft.Provider>
   );
 }
 
 /** Returns stable wrappers around the latest `actions`, so that memoized cells do not re-render. */
-function useSame<T extends object>(actions: T): T {
+function useStableActions<T extends object>(actions: T): T {
   const latest = useRef(actions);
   latest.current = actions;
   const [same] = useState(() => {
-    type Action = (...given: unknown[]) => unknown;
+    type Action = (...args: unknown[]) => unknown;
     const names = Object.keys(actions) as (keyof T)[];
-    const later = (name: keyof T) => [
-      name,
-      (...given: unknown[]) => (latest.current[name] as Action)(...given),
-    ];
-    return Object.fromEntries(names.map(later)) as T;
+    const wrap = (name: keyof T) => [name, (...args: unknown[]) => (latest.current[name] as Action)(...args)];
+    return Object.fromEntries(names.map(wrap)) as T;
   });
   return same;
 }
 
 /** Binds parameter values from the URL (`?p.late_from=30`), so that a link shows what its sender sees. */
-function useAsked(spec: NotebookSpec): [NotebookSpec, (name: string, value: string) => void] {
+function useBoundNotebook(spec: NotebookSpec): [NotebookSpec, (name: string, value: string) => void] {
   const [search, setSearch] = useSearchParams();
-  const asked = useMemo(
+  const bound = useMemo(
     () =>
       withValues(spec, ({ name, type }) => {
         const value = search.get(`p.${name}`);
@@ -123,13 +120,13 @@ function useAsked(spec: NotebookSpec): [NotebookSpec, (name: string, value: stri
       },
       { replace: true },
     );
-  return [asked, set];
+  return [bound, set];
 }
 
 /** Returns the collaborators at a cell. The empty list is shared, so that memoized cells do not re-render. */
-function peopleAt(people: Person[], cell: string): Person[] {
-  const here = people.filter((person) => person.cell === cell);
-  return here.length > 0 ? here : NOBODY;
+function collaboratorsAt(collaborators: Collaborator[], cell: string): Collaborator[] {
+  const here = collaborators.filter((collaborator) => collaborator.cell === cell);
+  return here.length > 0 ? here : NO_COLLABORATORS;
 }
 
 /** State that refers to a cell and follows it when it is renamed: its current name, and the setter. */
@@ -148,7 +145,7 @@ const linkedCell = () => decodeURIComponent(window.location.hash.slice(1));
 const focusCell = (name: string | undefined) =>
   requestAnimationFrame(() => name && document.getElementById(name)?.focus());
 
-interface ChartAsked {
+interface EditedChart {
   /** The name of the chart cell; undefined for a new one. */
   name?: string;
   chart: NonNullable<NotebookCell['chart']>;
@@ -159,28 +156,28 @@ interface NotebookViewProps {
   notebook: NotebookAnswer;
   spec: NotebookSpec;
   /** Null if the notebook is read-only. */
-  writing: Writing | null;
-  people: Person[];
+  editor: DraftHandle | null;
+  collaborators: Collaborator[];
 }
 
-function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
+function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewProps) {
   const { slug, resource } = notebook;
-  const [asked, setValue] = useAsked(spec);
-  const failures = useKeptResults(slug, resource.status?.lastRunTime, spec.cells);
-  const { running, run } = useRunner(slug, asked);
-  const background = useBackground(slug, asked);
+  const [bound, setValue] = useBoundNotebook(spec);
+  const failures = useStoredResults(slug, resource.status?.lastRunTime, spec.cells);
+  const { running, run } = useRunner(slug, bound);
+  const background = useBackground(slug, bound);
   const client = useQueryClient();
   const keyOf = (name: string) => cellKey(client, slug, name);
   const [selected, setSelected] = useCell(slug, spec);
   const [editing, setEditing] = useState<{ key: string; point: Point | null } | null>(null);
   const comments = useComments(slug);
   const [commenting, setCommenting] = useCell(slug, spec);
-  const [chart, setChart] = useState<ChartAsked | null>(null);
+  const [chart, setChart] = useState<EditedChart | null>(null);
   const [removed, setRemoved] = useState<string | null>(null);
   const change = (next: NotebookSpec, typed = false) => {
     // The undo toast applies only to the latest step.
     if (!typed) setRemoved(null);
-    writing?.draft.change(next, typed);
+    editor?.draft.change(next, typed);
   };
   const indexOf = (name: string | null) => spec.cells.findIndex((cell) => cell.name === name);
   const queriesAbove = (at: number) =>
@@ -188,7 +185,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
   const full = spec.cells.length >= CELLS_MAX;
 
   const add = (type: NotebookCell['type'], at: number) => {
-    if (!writing || full) return;
+    if (!editor || full) return;
     const query = queriesAbove(at).at(-1);
     if (type === 'Chart') {
       if (query) setChart({ chart: { query, type: 'Table' }, at });
@@ -209,21 +206,21 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
       const query = spec.cells[indexOf(cell?.chart?.query ?? name)];
       if (query) void run([query]);
     },
-    runLater: (name) => void background.start(name),
+    runInBackground: (name) => void background.start(name),
     cancelRun: (run) => void background.cancel(run),
-    runOn: (name) => void run(spec.cells.slice(indexOf(name))),
+    runFromHere: (name) => void run(spec.cells.slice(indexOf(name))),
     comment: (name) => setCommenting(commenting === name ? null : name),
     next: (name) => {
       actions.run(name);
       setEditing(null);
       const below = spec.cells[indexOf(name) + 1];
-      if (below || !writing) focusCell(below?.name ?? name);
+      if (below || !editor) focusCell(below?.name ?? name);
       else add('Query', spec.cells.length);
     },
     edit: (name, point) => {
       const at = indexOf(name);
       const cell = spec.cells[at];
-      if (!writing || !cell) return;
+      if (!editor || !cell) return;
       if (cell.chart) setChart({ name, chart: cell.chart, at });
       else setEditing({ key: keyOf(name), point: point ?? null });
     },
@@ -246,9 +243,9 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
       if (cell && !full) change(addCell(spec, cell, at + 1).spec);
     },
     remove: (name) => {
-      const charts = goneWith(spec, name).length - 1;
+      const charts = cellsRemovedWith(spec, name).length - 1;
       const at = indexOf(name);
-      if (!writing || at < 0) return;
+      if (!editor || at < 0) return;
       const next = removeCell(spec, name);
       change(next);
       setEditing(null);
@@ -256,43 +253,47 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
       focusCell(next.cells[Math.min(at, next.cells.length - 1)]?.name);
     },
   };
-  const act = useSame(actions);
+  const stableActions = useStableActions(actions);
 
   // Focus the cell in the URL fragment, which links from search and from mentions use.
   useEffect(() => {
     focusCell(linkedCell());
   }, []);
-  const asksSomething = openOnes(comments.of(linkedCell())).length > 0;
+  const hasOpenThread = openThreads(comments.of(linkedCell())).length > 0;
   useEffect(() => {
-    if (asksSomething) setCommenting(linkedCell());
-  }, [asksSomething, setCommenting]);
+    if (hasOpenThread) setCommenting(linkedCell());
+  }, [hasOpenThread, setCommenting]);
 
   const draft = useContext(OpenDraft);
-  useEffect(() => draft?.at(selected), [draft, selected]);
+  useEffect(() => draft?.setFocusedCell(selected), [draft, selected]);
 
   const at = indexOf(selected);
-  const neighbour = (by: number) => focusCell(spec.cells[at + by]?.name);
+  const focusNeighbor = (by: number) => focusCell(spec.cells[at + by]?.name);
   useHotkeys([
-    { keys: 'j', does: 'Next cell', run: () => neighbour(1) },
-    { keys: 'k', does: 'Previous cell', run: () => neighbour(at < 0 ? 1 : -1) },
-    { keys: 'c', does: 'Comment on the cell', run: () => selected && act.comment(selected) },
-    { keys: 'ctrl+Enter', does: 'Run the cell', run: () => selected && act.run(selected) },
-    ...(writing
+    { keys: 'j', description: 'Next cell', run: () => focusNeighbor(1) },
+    { keys: 'k', description: 'Previous cell', run: () => focusNeighbor(at < 0 ? 1 : -1) },
+    { keys: 'c', description: 'Comment on the cell', run: () => selected && stableActions.comment(selected) },
+    { keys: 'ctrl+Enter', description: 'Run the cell', run: () => selected && stableActions.run(selected) },
+    ...(editor
       ? [
-          { keys: 'a', does: 'New cell above', run: () => add('Query', Math.max(at, 0)) },
-          { keys: 'b', does: 'New cell below', run: () => add('Query', at + 1) },
-          { keys: 'd d', does: 'Remove the cell', run: () => selected && act.remove(selected) },
-          { keys: 'ctrl+z', does: 'Undo', run: () => writing.view.undo?.() },
-          { keys: 'ctrl+y', does: 'Redo', run: () => writing.view.redo?.() },
+          { keys: 'a', description: 'New cell above', run: () => add('Query', Math.max(at, 0)) },
+          { keys: 'b', description: 'New cell below', run: () => add('Query', at + 1) },
+          {
+            keys: 'd d',
+            description: 'Remove the cell',
+            run: () => selected && stableActions.remove(selected),
+          },
+          { keys: 'ctrl+z', description: 'Undo', run: () => editor.view.undo?.() },
+          { keys: 'ctrl+y', description: 'Redo', run: () => editor.view.redo?.() },
           // Changes are saved automatically; this only suppresses the browser's save dialog.
-          { keys: 'ctrl+s', does: 'Save now', run: () => {}, inInputs: true },
+          { keys: 'ctrl+s', description: 'Save now', run: () => {}, inInputs: true },
         ]
       : []),
   ]);
 
   return (
-    <AskedNotebook.Provider value={asked}>
-      <NotebookHeader notebook={notebook} spec={spec} writing={writing} people={people}>
+    <BoundNotebook.Provider value={bound}>
+      <NotebookHeader notebook={notebook} spec={spec} editor={editor} collaborators={collaborators}>
         <button
           type="button"
           className="btn primary"
@@ -304,7 +305,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
           {running ? 'Running' : 'Run all'}
         </button>
       </NotebookHeader>
-      {writing && <SaveNotes writing={writing} />}
+      {editor && <SaveNotes editor={editor} />}
       <div className="notebook">
         <nav className="outline scroll" aria-label="Cells">
           {spec.cells.map((cell) => {
@@ -314,7 +315,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
                 key={cell.name}
                 href={`#${cell.name}`}
                 aria-current={cell.name === selected || undefined}
-                {...(writing && { ...dragHandle(cell.name), ...dropPlace(cell.name, act.drop) })}
+                {...(editor && { ...dragHandle(cell.name), ...dropTarget(cell.name, stableActions.drop) })}
               >
                 <Icon size={14} aria-hidden="true" />
                 <span className="ell">{cellTitle(cell)}</span>
@@ -324,10 +325,10 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
         </nav>
         <div className="cells scroll">
           <Parameters
-            asked={asked}
+            bound={bound}
             onValue={setValue}
             edit={
-              writing && {
+              editor && {
                 parameters: spec.parameters ?? [],
                 change: (parameters) => change({ ...spec, parameters }),
               }
@@ -338,17 +339,17 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
               <CellCard
                 slug={slug}
                 cell={cell}
-                editable={writing !== null}
+                editable={editor !== null}
                 editing={editing?.key === keyOf(cell.name) ? editing : null}
                 failure={failures[cell.name]}
                 run={background.runs[cell.name]}
-                refused={background.refused[cell.name]}
-                people={peopleAt(people, cell.name)}
+                submitError={background.refused[cell.name]}
+                collaborators={collaboratorsAt(collaborators, cell.name)}
                 threads={comments.of(cell.name)}
                 commenting={commenting === cell.name}
-                act={act}
+                actions={stableActions}
               />
-              {writing && (cell.name === selected || i === spec.cells.length - 1) && (
+              {editor && (cell.name === selected || i === spec.cells.length - 1) && (
                 <AddCell
                   full={full}
                   last={i === spec.cells.length - 1}
@@ -365,7 +366,7 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
             </Fragment>
           ))}
           {[...comments.threads]
-            .filter(([name, threads]) => indexOf(name) < 0 && openOnes(threads).length > 0)
+            .filter(([name, threads]) => indexOf(name) < 0 && openThreads(threads).length > 0)
             .map(([name, threads]) => (
               <section key={name} className="cell card">
                 <div className="card-head">
@@ -379,23 +380,23 @@ function NotebookView({ notebook, spec, writing, people }: NotebookViewProps) {
       {chart && (
         <ChartDialog
           slug={slug}
-          spec={asked}
+          spec={bound}
           chart={chart.chart}
           isNew={chart.name === undefined}
           queries={queriesAbove(chart.at)}
-          onDone={(made) => {
+          onDone={(edited) => {
             const { name } = chart;
-            const cell: NotebookCell = { name: name ?? '', type: 'Chart', chart: made };
+            const cell: NotebookCell = { name: name ?? '', type: 'Chart', chart: edited };
             change(name ? changeCell(spec, cell) : addCell(spec, cell, chart.at).spec);
             setChart(null);
           }}
           onClose={() => setChart(null)}
         />
       )}
-      {removed && writing && (
-        <Removed key={removed} words={removed} undo={writing.view.undo} onClose={() => setRemoved(null)} />
+      {removed && editor && (
+        <UndoToast key={removed} text={removed} undo={editor.view.undo} onClose={() => setRemoved(null)} />
       )}
-    </AskedNotebook.Provider>
+    </BoundNotebook.Provider>
   );
 }
 
@@ -412,16 +413,16 @@ function AddCell({ full, last, canChart, onAdd, onParameter }: AddCellProps) {
   if (full) {
     return last ? <p className="add-cell last note mut">A notebook has at most {CELLS_MAX} cells.</p> : null;
   }
-  const button = (words: string, run: () => void, disabled = false) => (
+  const button = (text: string, run: () => void, disabled = false) => (
     <button
       type="button"
       className="btn small"
       disabled={disabled}
-      title={disabled ? 'A chart requires a query cell above it' : `Add ${words} here`}
+      title={disabled ? 'A chart requires a query cell above it' : `Add ${text} here`}
       onClick={run}
     >
       <Plus size={12} aria-hidden="true" />
-      {words}
+      {text}
     </button>
   );
   return (
@@ -436,12 +437,12 @@ function AddCell({ full, last, canChart, onAdd, onParameter }: AddCellProps) {
 }
 
 /** A toast that reports a removed cell and offers undo. */
-function Removed({
-  words,
+function UndoToast({
+  text,
   undo,
   onClose,
 }: {
-  words: string;
+  text: string;
   undo: (() => void) | null;
   onClose: () => void;
 }) {
@@ -453,7 +454,7 @@ function Removed({
   }, []);
   return (
     <div className="toast" role="status">
-      {words}
+      {text}
       <button
         type="button"
         className="btn small"

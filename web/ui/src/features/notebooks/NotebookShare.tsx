@@ -3,7 +3,7 @@ import { saveNotebook } from '../../api/index.ts';
 import type { NotebookAnswer, NotebookSpec } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { RoleGrants } from '../sharing/RoleGrants.tsx';
-import { useOwns } from '../sharing/roles.ts';
+import { useCanShare } from '../sharing/roles.ts';
 import { resourceOf } from './notebook.ts';
 import { notebookKey } from './useDraft.ts';
 
@@ -18,7 +18,7 @@ interface NotebookShareProps {
 export function NotebookShare({ notebook, spec, onClose }: NotebookShareProps) {
   const { slug, resource, owner, editable } = notebook;
   const client = useQueryClient();
-  const own = useOwns(owner);
+  const own = useCanShare(owner);
   return (
     <Dialog label="Share" className="share-dialog" onClose={onClose}>
       <div className="card-head">
@@ -26,10 +26,10 @@ export function NotebookShare({ notebook, spec, onClose }: NotebookShareProps) {
       </div>
       <div className="share-body">
         <RoleGrants
-          what="notebook"
+          kind="notebook"
           owner={owner}
           grants={resource.spec.grants ?? []}
-          fixed={!own || editable === false}
+          readOnly={!own || editable === false}
           save={(grants) => saveNotebook(slug, resourceOf(slug, { ...spec, grants }, resource))}
           onSaved={() => client.invalidateQueries({ queryKey: notebookKey(slug) })}
         />

@@ -8,7 +8,7 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { Plus, Upload } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
-import { emptyNotebook, saveNewNotebook, storeNotebookFile } from './store.ts';
+import { createNotebook, emptyNotebook, importNotebook } from './store.ts';
 import '../builder/editor.css';
 
 /** Lists notebooks, most recently updated first. */
@@ -25,7 +25,7 @@ export function NotebooksPage() {
           <h1>Notebooks</h1>
         </div>
         <span className="grow" />
-        <UploadButton />
+        <ImportButton />
         <Popover
           title="New notebook"
           align="right"
@@ -87,8 +87,8 @@ function NewForm() {
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const [title, setTitle] = useState('');
-  const make = useMutation({
-    mutationFn: async () => saveNewNotebook(client, await emptyNotebook(title.trim())),
+  const create = useMutation({
+    mutationFn: async () => createNotebook(client, await emptyNotebook(title.trim())),
     onSuccess: (slug) => navigate(`/n/${encodeURIComponent(slug)}`),
   });
   return (
@@ -96,7 +96,7 @@ function NewForm() {
       className="save-form"
       onSubmit={(event) => {
         event.preventDefault();
-        make.mutate();
+        create.mutate();
       }}
     >
       <label>
@@ -110,8 +110,8 @@ function NewForm() {
           onChange={(event) => setTitle(event.target.value)}
         />
       </label>
-      {make.error && <ErrorNote error={make.error} />}
-      <button type="submit" className="btn primary" disabled={make.isPending}>
+      {create.error && <ErrorNote error={create.error} />}
+      <button type="submit" className="btn primary" disabled={create.isPending}>
         Create
       </button>
     </form>
@@ -119,12 +119,12 @@ function NewForm() {
 }
 
 /** Imports a notebook from a YAML or Jupyter file. */
-function UploadButton() {
+function ImportButton() {
   const input = useRef<HTMLInputElement>(null);
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const store = useMutation({
-    mutationFn: (file: File) => storeNotebookFile(client, file),
+    mutationFn: (file: File) => importNotebook(client, file),
     onSuccess: (slug) => navigate(`/n/${encodeURIComponent(slug)}`),
   });
   return (

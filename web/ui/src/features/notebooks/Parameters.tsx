@@ -8,7 +8,7 @@ const TYPES: Parameter['type'][] = ['Text', 'Number', 'Date', 'Timestamp', 'Bool
 const INPUTS = { Text: 'text', Number: 'number', Date: 'date', Timestamp: 'datetime-local', Boolean: 'text' };
 
 /** Returns a parameter's value in the format of its HTML input. */
-const written = ({ type, default: value }: Parameter) =>
+const inputValue = ({ type, default: value }: Parameter) =>
   type === 'Timestamp' ? (value ?? '').replace(' ', 'T').slice(0, 19) : (value ?? '');
 
 interface ValueInputProps {
@@ -20,7 +20,7 @@ interface ValueInputProps {
 /** An input for the parameter's type. An empty input means no value. */
 function ValueInput({ label, parameter, onChange }: ValueInputProps) {
   const id = useId();
-  const value = written(parameter);
+  const value = inputValue(parameter);
   return (
     <div className="value-input">
       <label htmlFor={id}>{label}</label>
@@ -48,15 +48,15 @@ function ValueInput({ label, parameter, onChange }: ValueInputProps) {
 
 interface ParametersProps {
   /** The notebook with the current parameter values. */
-  asked: NotebookSpec;
+  bound: NotebookSpec;
   onValue: (name: string, value: string) => void;
   /** The parameter definitions and their setter; null if the notebook is read-only. */
   edit: { parameters: Parameter[]; change: (parameters: Parameter[]) => void } | null;
 }
 
 /** The parameters of the notebook, which queries use as `$name`. Each reader sets their own values. */
-export function Parameters({ asked, onValue, edit }: ParametersProps) {
-  const parameters = asked.parameters ?? [];
+export function Parameters({ bound, onValue, edit }: ParametersProps) {
+  const parameters = bound.parameters ?? [];
   if (parameters.length === 0) return null;
   return (
     <section className="cell card parameters" aria-label="Parameters">

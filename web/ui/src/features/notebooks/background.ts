@@ -13,12 +13,12 @@ import { isShown, showResults, withCellsFor } from './results.ts';
 
 const REFETCH_MILLIS = 2000;
 /** Workers report progress every second. A run without a report for this long is no longer shown. */
-const SILENT_MILLIS = 15_000;
+const REPORT_TIMEOUT_MILLIS = 15_000;
 
-type Heard = Record<string, CellProgress & { heardAt: number }>;
+type ReportedRuns = Record<string, CellProgress & { reportedAt: number }>;
 
 const ownKey = (slug: string) => ['notebook-background', slug];
-const heardKey = (slug: string) => ['notebook-heard', slug];
+const reportedKey = (slug: string) => ['notebook-heard', slug];
 
 async function showResult(client: QueryClient, slug: string, { cell, query }: CellProgress) {
   if (isShown(client, slug, cell, query)) return;
@@ -28,19 +28,22 @@ async function showResult(client: QueryClient, slug: string, { cell, query }: Ce
 }
 
 /** Handles a progress event for a cell that any user is running. */
-export function hearRun(client: QueryClient, slug: string, run: CellProgress) {
-  const heardAt = Date.now();
-  const forget = (isOld: (last: Heard[string]) => boolean) =>
-    client.setQueryData<Heard>(heardKey(slug), (runs = {}) => {
+export function onRunProgress(client: QueryClient, slug: string, run: CellProgress) {
+  const reportedAt = Date.now();
+  const removeIf = (isOld: (last: ReportedRuns[string]) => boolean) =>
+    client.setQueryData<ReportedRuns>(reportedKey(slug), (runs = {}) => {
       const { [run.cell]: last, ...others } = runs;
       return last && isOld(last) ? others : runs;
     });
   if (!isFinal(run.state)) {
-    client.setQueryData<Heard>(heardKey(slug), (runs) => ({ ...runs, [run.cell]: { ...run, heardAt } }));
-    setTimeout(() => forget((last) => last.heardAt === heardAt), SILENT_MILLIS);
+    client.setQueryData<ReportedRuns>(reportedKey(slug), (runs) => ({
+      ...runs,
+      [run.cell]: { ...run, reportedAt },
+    }));
+    setTimeout(() => removeIf((last) => last.reportedAt === reportedAt), REPORT_TIMEOUT_MILLIS);
     return;
   }
-  forget((last) => last.query === run.query);
+  removeIf((last) => last.query === run.query);
   void client.invalidateQueries({ queryKey: ownKey(slug) });
   if (run.state === 'SUCCEEDED') void showResult(client, slug, run);
 }
@@ -60,8 +63,12 @@ export function useBackground(slug: string, spec: NotebookSpec) {
     queryFn: () => listBackgroundCells(slug),
     refetchInterval: ({ state }) => (state.data?.some((run) => !isFinal(run.state)) ? REFETCH_MILLIS : false),
   }).data;
-  const heard = useQuery<Heard>({ queryKey: heardKey(slug), enabled: false, gcTime: Infinity }).data;
-  const [refused, setRefused] = useState<Record<string, unknown>>({});
+  const reported = useQuery<ReportedRuns>({
+    queryKey: reportedKey(slug),
+    enabled: false,
+    gcTime: Infinity,
+  }).data;
+  const [submitErrors, setSubmitErrors] = useState<Record<string, unknown>>({});
 
   const before = useRef<CellProgress[]>([]);
   useEffect(() => {
@@ -72,7 +79,7 @@ export function useBackground(slug: string, spec: NotebookSpec) {
     before.current = own ?? [];
   }, [client, own, slug]);
 
-  const runs: Record<string, CellProgress> = { ...heard };
+  const runs: Record<string, CellProgress> = { ...reported };
   for (const run of own ?? []) {
     if (run.submittedEpochMillis > (runs[run.cell]?.submittedEpochMillis ?? 0)) runs[run.cell] = run;
   }
@@ -81,7 +88,7 @@ export function useBackground(slug: string, spec: NotebookSpec) {
       () => null,
       (error: unknown) => error,
     );
-    setRefused((others) => ({ ...others, [name]: failure }));
+    setSubmitErrors((others) => ({ ...others, [name]: failure }));
     await client.invalidateQueries({ queryKey: ownKey(slug) });
   };
   const cancel = async ({ query }: CellProgress) => {
@@ -89,5 +96,5 @@ export function useBackground(slug: string, spec: NotebookSpec) {
     await cancelQuery(query).catch(() => {});
     await client.invalidateQueries({ queryKey: ownKey(slug) });
   };
-  return { runs, refused, start, cancel };
+  return { runs, refused: submitErrors, start, cancel };
 }

@@ -6,14 +6,14 @@ import type { Comment } from '../../api/types.ts';
 /** A comment and its replies. */
 export interface Thread {
   first: Comment;
-  answers: Comment[];
+  replies: Comment[];
 }
 
 const NONE: Thread[] = [];
 
 export const commentsKey = (slug: string) => ['notebook-comments', slug];
 
-export const openOnes = (threads: Thread[]) => threads.filter(({ first }) => first.resolvedBy == null);
+export const openThreads = (threads: Thread[]) => threads.filter(({ first }) => first.resolvedBy == null);
 
 /** Groups comments into threads, by cell name. */
 export function threadsOf(comments: Comment[]): Map<string, Thread[]> {
@@ -22,12 +22,12 @@ export function threadsOf(comments: Comment[]): Map<string, Thread[]> {
   for (const comment of comments) {
     const thread = threads.get(comment.thread);
     if (thread) {
-      thread.answers.push(comment);
+      thread.replies.push(comment);
       continue;
     }
-    const begun = { first: comment, answers: [] };
-    threads.set(comment.thread, begun);
-    cells.set(comment.cell, [...(cells.get(comment.cell) ?? []), begun]);
+    const newThread = { first: comment, replies: [] };
+    threads.set(comment.thread, newThread);
+    cells.set(comment.cell, [...(cells.get(comment.cell) ?? []), newThread]);
   }
   return cells;
 }
@@ -40,8 +40,9 @@ export function useComments(slug: string) {
 }
 
 /** Returns the partial name after `@` that is being typed at the caret, or null. */
-export const nameAt = (text: string, caret: number) =>
+export const mentionAt = (text: string, caret: number) =>
   /(?:^|[^\p{L}\p{N}_.@-])@([\p{L}\p{N}_.-]*)$/u.exec(text.slice(0, caret))?.[1] ?? null;
 
 /** Splits a comment into @mentions and the text between them. */
-export const partsOf = (text: string) => text.split(/(?<![\p{L}\p{N}_.@-])(@[\p{L}\p{N}_][\p{L}\p{N}_.-]*)/u);
+export const splitMentions = (text: string) =>
+  text.split(/(?<![\p{L}\p{N}_.@-])(@[\p{L}\p{N}_][\p{L}\p{N}_.-]*)/u);

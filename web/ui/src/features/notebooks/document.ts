@@ -2,17 +2,17 @@ import { simpleDiffString } from 'lib0/diff';
 import { diffSplitBy } from 'lib0/diff/patience';
 import * as Y from 'yjs';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { freeName, isSame } from '../builder/draft.ts';
-import { settled, textOf, withText } from './notebook.ts';
+import { isSame, uniqueName } from '../builder/draft.ts';
+import { textOf, withChartsBelowQueries, withText } from './notebook.ts';
 
 type Fields = Record<string, unknown>;
-type Part = Y.Map<unknown>;
+type SharedMap = Y.Map<unknown>;
 type Named = { name: string };
 
 /**
  * Diffing is quadratic, so longer text is compared only by line, and text with more lines is replaced whole.
  */
-const LETTERS_COMPARED_MAX = 5_000;
+const CHARACTERS_COMPARED_MAX = 5_000;
 const LINES_COMPARED_MAX = 2_000;
 
 const isObject = (value: unknown): value is Fields =>
@@ -27,7 +27,7 @@ export function differences(old: string, now: string) {
   const whole = [{ index: 0, remove: removed, insert }];
   return (Math.max(...lines) > LINES_COMPARED_MAX ? whole : diffSplitBy(removed, insert, /\n/g))
     .flatMap((line) =>
-      line.remove.length + line.insert.length > LETTERS_COMPARED_MAX
+      line.remove.length + line.insert.length > CHARACTERS_COMPARED_MAX
         ? [line]
         : diffSplitBy(line.remove, line.insert, /\w+|\s+/g).map((word) => ({
             ...word,
@@ -41,7 +41,7 @@ export function differences(old: string, now: string) {
 }
 
 /** Updates a shared text with minimal edits, to preserve concurrent edits of the unchanged parts. */
-function rewrite(text: Y.Text, now: string) {
+function updateText(text: Y.Text, now: string) {
   let moved = 0;
   for (const { index, remove, insert } of differences(text.toString(), now)) {
     if (remove > 0) text.delete(index + moved, remove);
@@ -51,23 +51,23 @@ function rewrite(text: Y.Text, now: string) {
 }
 
 /** Updates a shared map to match an object, leaving equal values untouched. */
-function put(map: Part, fields: Fields) {
+function updateMap(map: SharedMap, fields: Fields) {
   for (const key of [...map.keys()]) if (fields[key] === undefined) map.delete(key);
   for (const [key, value] of Object.entries(fields)) {
     const old = map.get(key);
     if (value === undefined) continue;
-    if (old instanceof Y.Text) rewrite(old, String(value));
-    else if (old instanceof Y.Map && isObject(value)) put(old, value);
+    if (old instanceof Y.Text) updateText(old, String(value));
+    else if (old instanceof Y.Map && isObject(value)) updateMap(old, value);
     else if (isObject(value)) {
-      const made: Part = new Y.Map();
-      map.set(key, made);
-      put(made, value);
+      const child: SharedMap = new Y.Map();
+      map.set(key, child);
+      updateMap(child, value);
     } else if (!isSame(old, value)) map.set(key, value);
   }
 }
 
 /** Reorders the IDs with minimal edits: only IDs that have moved are rewritten. */
-function arrange(order: Y.Array<string>, wanted: string[]) {
+function updateOrder(order: Y.Array<string>, wanted: string[]) {
   const now = order.toArray();
   const all = new Set(wanted);
   const drop = (at: number) => {
@@ -86,11 +86,11 @@ function arrange(order: Y.Array<string>, wanted: string[]) {
 }
 
 /** An ordered, shared list of named items. Each item has an ID that survives renames. */
-class List {
+class NamedList {
   readonly order: Y.Array<string>;
-  readonly parts: Y.Map<Part>;
+  readonly parts: Y.Map<SharedMap>;
   readonly #separator: string;
-  readonly #read = new WeakMap<Part, Fields & Named>();
+  readonly #read = new WeakMap<SharedMap, Fields & Named>();
 
   constructor(doc: Y.Doc, name: string, separator: string) {
     this.order = doc.getArray(`${name}-order`);
@@ -108,7 +108,7 @@ class List {
 
   /** Returns an item's fields. The object is reused until the item changes. */
   read(id: string): Fields & Named {
-    const part = this.parts.get(id) as Part;
+    const part = this.parts.get(id) as SharedMap;
     const known = this.#read.get(part);
     if (known) return known;
     const fields = part.toJSON() as Fields & Named;
@@ -120,7 +120,7 @@ class List {
   ids = () => [...new Set(this.order.toArray())].filter(this.has);
 
   /** Whether the list stores exactly these IDs and names, in this order. */
-  says(named: (readonly [string, string])[]): boolean {
+  matches(named: (readonly [string, string])[]): boolean {
     const order = this.order.toArray();
     return (
       order.length === named.length &&
@@ -130,13 +130,13 @@ class List {
 
   /** Returns unique names by ID. On a conflict the smaller ID keeps the name, which is stable under moves. */
   names(ids: string[]): Map<string, string> {
-    const given = ids.map((id) => this.read(id).name);
+    const storedNames = ids.map((id) => this.read(id).name);
     const taken = new Set<string>();
     const names = new Map<string, string>();
     for (const id of [...ids].sort()) {
       const { name } = this.read(id);
       const free = taken.has(name)
-        ? freeName(name, [...given, ...taken]).replaceAll('-', this.#separator)
+        ? uniqueName(name, [...storedNames, ...taken]).replaceAll('-', this.#separator)
         : name;
       taken.add(free);
       names.set(id, free);
@@ -159,14 +159,14 @@ class List {
 
   write(id: string, fields: Fields) {
     if (!this.has(id)) this.parts.set(id, new Y.Map());
-    const part = this.parts.get(id) as Part;
+    const part = this.parts.get(id) as SharedMap;
     if (fields.text !== undefined && !(part.get('text') instanceof Y.Text)) part.set('text', new Y.Text());
-    put(part, fields);
+    updateMap(part, fields);
   }
 }
 
 /** A cached cell and the inputs that it was built from. */
-interface Shown {
+interface CachedCell {
   from: Fields;
   query: string | undefined;
   cell: NotebookCell;
@@ -179,16 +179,16 @@ interface Shown {
  */
 export class NotebookDocument {
   readonly doc: Y.Doc;
-  readonly #fields: Part;
-  readonly #cells: List;
-  readonly #parameters: List;
-  #shown = new Map<string, Shown>();
+  readonly #fields: SharedMap;
+  readonly #cells: NamedList;
+  readonly #parameters: NamedList;
+  #cache = new Map<string, CachedCell>();
 
   constructor(doc: Y.Doc) {
     this.doc = doc;
     this.#fields = doc.getMap('fields');
-    this.#cells = new List(doc, 'cells', '-');
-    this.#parameters = new List(doc, 'parameters', '_');
+    this.#cells = new NamedList(doc, 'cells', '-');
+    this.#parameters = new NamedList(doc, 'parameters', '_');
   }
 
   /** The shared types that users edit, which form the scope of undo. */
@@ -206,7 +206,7 @@ export class NotebookDocument {
     return {
       ...this.#fields.toJSON(),
       ...(parameters.length > 0 && { parameters }),
-      cells: settled(cells),
+      cells: withChartsBelowQueries(cells),
     } as NotebookSpec;
   }
 
@@ -216,7 +216,8 @@ export class NotebookDocument {
   isSettled(): boolean {
     const cells = [...this.#readCells()].map(([id, { name }]) => [id, name] as const);
     return (
-      this.#cells.says(cells) && this.#parameters.says([...this.#parameters.names(this.#parameters.ids())])
+      this.#cells.matches(cells) &&
+      this.#parameters.matches([...this.#parameters.names(this.#parameters.ids())])
     );
   }
 
@@ -224,7 +225,7 @@ export class NotebookDocument {
   write(next: NotebookSpec, origin?: unknown) {
     this.doc.transact(() => {
       const { cells, parameters = [], ...fields } = next;
-      put(this.#fields, fields);
+      updateMap(this.#fields, fields);
       this.#writeParameters(parameters);
       this.#writeCells(cells);
     }, origin);
@@ -244,28 +245,28 @@ export class NotebookDocument {
 
   #readCells(): Map<string, NotebookCell> {
     const ids = this.#cells.ids();
-    const there = new Set(ids);
+    const present = new Set(ids);
     const queryOf = (id: string) =>
       (this.#cells.read(id).chart as Fields | undefined)?.query as string | undefined;
     // A chart needs its query, so restore a query that another user has removed.
     const all = ids.flatMap((id) => {
       const query = queryOf(id);
-      if (!query || there.has(query) || !this.#cells.has(query)) return [id];
-      there.add(query);
+      if (!query || present.has(query) || !this.#cells.has(query)) return [id];
+      present.add(query);
       return [query, id];
     });
     const names = this.#cells.names(all);
-    const shown = new Map<string, Shown>();
+    const cache = new Map<string, CachedCell>();
     for (const id of all) {
       const from = this.#cells.read(id);
       const name = names.get(id) as string;
       const query = names.get(queryOf(id) ?? '');
-      const before = this.#shown.get(id);
+      const before = this.#cache.get(id);
       const isKnown = before?.from === from && before.cell.name === name && before.query === query;
-      shown.set(id, isKnown ? before : { from, query, cell: cellOf({ ...from, name }, query) });
+      cache.set(id, isKnown ? before : { from, query, cell: cellOf({ ...from, name }, query) });
     }
-    this.#shown = shown;
-    return new Map([...shown].map(([id, { cell }]) => [id, cell]));
+    this.#cache = cache;
+    return new Map([...cache].map(([id, { cell }]) => [id, cell]));
   }
 
   #writeCells(cells: NotebookCell[]) {
@@ -276,10 +277,12 @@ export class NotebookDocument {
       const id = ids[i] as string;
       if (now.get(id) === cell && this.#cells.read(id).name === cell.name) continue;
       const { name, type, chart } = cell;
-      const holds = chart ? { chart: { ...chart, query: byName.get(chart.query) } } : { text: textOf(cell) };
-      this.#cells.write(id, { name, type, ...holds });
+      const content = chart
+        ? { chart: { ...chart, query: byName.get(chart.query) } }
+        : { text: textOf(cell) };
+      this.#cells.write(id, { name, type, ...content });
     }
-    arrange(this.#cells.order, ids);
+    updateOrder(this.#cells.order, ids);
   }
 
   #writeParameters(parameters: NonNullable<NotebookSpec['parameters']>) {
@@ -291,7 +294,7 @@ export class NotebookDocument {
     const ids = this.#parameters.identify<Named>(now, parameters);
     for (const [i, parameter] of parameters.entries())
       this.#parameters.write(ids[i] as string, { ...parameter });
-    arrange(this.#parameters.order, ids);
+    updateOrder(this.#parameters.order, ids);
   }
 }
 

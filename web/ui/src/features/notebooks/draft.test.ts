@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import * as Y from 'yjs';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { differences, NotebookDocument } from './document.ts';
-import { Draft, type Unsaved } from './draft.ts';
+import { NotebookDraft, type Unsaved } from './draft.ts';
 import { addCell, moveCell, removeCell, renameCell } from './notebook.ts';
 
 const query = (name: string, sql = `SELECT '${name}'`): NotebookCell => ({ name, type: 'Query', sql });
@@ -55,7 +55,7 @@ describe('text differences', () => {
 
 describe('a document', () => {
   /** Two replicas that start from the same notebook and are not synchronized until they are merged. */
-  const apart = (...cells: NotebookCell[]) => {
+  const replicas = (...cells: NotebookCell[]) => {
     const first = new NotebookDocument(new Y.Doc());
     first.write(spec(...cells));
     const other = new NotebookDocument(new Y.Doc());
@@ -85,7 +85,7 @@ describe('a document', () => {
   });
 
   it('should preserve a cell that two users moved while a third typed into it', () => {
-    const { first, other, meet } = apart(query('a', 'x'), query('b'), query('c'));
+    const { first, other, meet } = replicas(query('a', 'x'), query('b'), query('c'));
     first.write(moveCell(first.read(), 'a', 2));
     other.write(moveCell(other.read(), 'a', 1));
     other.textOf('a')?.insert(1, 'y');
@@ -95,7 +95,7 @@ describe('a document', () => {
   });
 
   it('should resolve a name conflict between two new cells', () => {
-    const { first, other, meet } = apart(query('a'));
+    const { first, other, meet } = replicas(query('a'));
     first.write(addCell(first.read(), query('new', 'SELECT 1'), 1).spec);
     other.write(addCell(other.read(), query('new', 'SELECT 2'), 1).spec);
     const both = meet();
@@ -107,7 +107,7 @@ describe('a document', () => {
   });
 
   it('should keep the query of a chart when another user removes or renames it', () => {
-    const { first, other, meet } = apart(query('a'), query('b'));
+    const { first, other, meet } = replicas(query('a'), query('b'));
     first.write(removeCell(first.read(), 'a'));
     other.write(addCell(other.read(), chart('c', 'a'), 1).spec);
     expect(names(meet())).toEqual(['a', 'c', 'b']);
@@ -159,7 +159,7 @@ class TestingSocket {
     });
   }
 
-  tell = (message: object) => this.onmessage?.({ data: JSON.stringify(message) });
+  notify = (message: object) => this.onmessage?.({ data: JSON.stringify(message) });
 
   send(data: string | Uint8Array) {
     const { doc, sockets, document } = this.#server;
@@ -167,17 +167,17 @@ class TestingSocket {
     const message = typeof data === 'string' ? (JSON.parse(data) as { type: string; state?: string }) : null;
     const others = () => [...sockets].filter((socket) => socket !== this);
     if (message?.type === 'join') {
-      this.tell({ type: 'joined', document, editable: true, parts: 1 });
+      this.notify({ type: 'joined', document, editable: true, parts: 1 });
       this.onmessage?.({ data: Y.encodeStateAsUpdate(doc).slice().buffer });
     } else if (message) {
-      for (const socket of others()) socket.tell({ ...message, name: 'Ada' });
+      for (const socket of others()) socket.notify({ ...message, name: 'Ada' });
     } else {
       const edit = (data as Uint8Array).slice();
       if (edit.length > 1 << 20) return this.close();
       setTimeout(() => {
         if (!sockets.has(this)) return;
         Y.applyUpdate(doc, edit);
-        this.tell({ type: 'saved' });
+        this.notify({ type: 'saved' });
         for (const socket of others()) socket.onmessage?.({ data: edit.buffer });
       });
     }
@@ -191,40 +191,40 @@ class TestingSocket {
 
 describe('a draft', () => {
   let server: TestingServer;
-  let kept: Unsaved | null;
+  let stored: Unsaved | null;
   const open = async (name = 'Me') => {
-    const draft = new Draft('x', name, {
+    const draft = new NotebookDraft('x', name, {
       connect: () => new TestingSocket(server) as unknown as WebSocket,
-      kept: () => kept,
-      keep: (unsaved) => {
-        kept = unsaved;
+      loadUnsaved: () => stored,
+      storeUnsaved: (unsaved) => {
+        stored = unsaved;
         return true;
       },
-      identified: () => {},
-      stored: () => {},
-      ran: () => {},
-      commented: () => {},
-      missed: () => {},
+      onCellIds: () => {},
+      onStored: () => {},
+      onRun: () => {},
+      onComment: () => {},
+      onReconnect: () => {},
     });
     draft.open();
     await vi.advanceTimersByTimeAsync(50);
     return draft;
   };
-  const now = (draft: Draft) => draft.read().spec as NotebookSpec;
+  const now = (draft: NotebookDraft) => draft.read().spec as NotebookSpec;
   beforeEach(() => {
     vi.useFakeTimers();
     server = new TestingServer(spec(query('a', 'SELECT'), query('b')));
-    kept = null;
+    stored = null;
     return () => vi.useRealTimers();
   });
 
   it('should converge on the edits of all users, also after a disconnect', async () => {
     const drafts = [await open('Ada'), await open('Bo'), await open('Eve')];
-    const letters = ['x', '😀', 'ภา', '\n', 'y'];
+    const characters = ['x', '😀', 'ภา', '\n', 'y'];
     for (let i = 0; i < 150; i++) {
       const text = drafts[i % 3]?.textOf(i % 2 ? 'a' : 'b');
       const at = Math.min(text?.length ?? 0, i % 4 ? 0 : (text?.length ?? 0));
-      text?.insert(at, letters[i % letters.length] ?? '');
+      text?.insert(at, characters[i % characters.length] ?? '');
       if (i === 50) server.cut();
       if (i === 100) server.up = true;
       await vi.advanceTimersByTimeAsync(i % 7);
@@ -235,11 +235,11 @@ describe('a draft', () => {
       expect(draft.read()).toMatchObject({ saving: false, online: true, error: null });
     }
     expect(
-      now(drafts[0] as Draft)
+      now(drafts[0] as NotebookDraft)
         .cells.flatMap((cell) => [...(cell.sql ?? '')])
-        .filter((one) => one === '😀'),
+        .filter((item) => item === '😀'),
     ).toHaveLength(30);
-    expect(drafts[0]?.read().people).toMatchObject([{ name: 'Ada' }]);
+    expect(drafts[0]?.read().collaborators).toMatchObject([{ name: 'Ada' }]);
   });
 
   it('should store unsaved changes, and save them when the page is reopened', async () => {
@@ -251,12 +251,12 @@ describe('a draft', () => {
     await vi.advanceTimersByTimeAsync(1000);
     expect(draft.read()).toMatchObject({ saving: true, online: false });
     draft.close();
-    expect(kept?.spec.title).toBe('New');
+    expect(stored?.spec.title).toBe('New');
     server.up = true;
     await open();
     await vi.advanceTimersByTimeAsync(100);
     expect([server.spec().title, server.spec().cells[0]?.sql]).toEqual(['New', 'SELECT 1']);
-    expect(kept).toBeNull();
+    expect(stored).toBeNull();
   });
 
   it('should save an offline edit that is larger than a message', async () => {

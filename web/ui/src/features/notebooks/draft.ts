@@ -9,13 +9,13 @@ import { WeirError } from '../../api/client.ts';
 import type { CellProgress, ErrorDetail, NotebookSpec } from '../../api/types.ts';
 import { NotebookDocument } from './document.ts';
 import { merge } from './merge.ts';
-import { lookOf, othersIn, type Person } from './people.ts';
+import { type Collaborator, collaboratorsIn, presenceStyle } from './people.ts';
 import { splitUpdate } from './splitUpdate.ts';
 
 const RETRY_MILLIS = 200;
 const RETRY_MILLIS_MAX = 5000;
-const KEEP_MILLIS = 500;
-const TELL_MILLIS = 100;
+const STORE_DELAY_MILLIS = 500;
+const PRESENCE_DELAY_MILLIS = 100;
 /** The server closes the socket on a larger message. */
 const EDIT_BYTES_MAX = 1 << 20;
 
@@ -34,27 +34,27 @@ export interface Unsaved {
 }
 
 /** The environment of a draft: its connection, storage and event handlers. */
-export interface Surroundings {
+export interface DraftEnvironment {
   /** Opens the WebSocket for live editing. */
   connect: () => WebSocket;
   /** Loads the unsaved changes that are stored in this browser. */
-  kept: () => Unsaved | null;
+  loadUnsaved: () => Unsaved | null;
   /** Stores unsaved changes in this browser, or clears them if null. Returns false if the storage is full. */
-  keep: (unsaved: Unsaved | null) => boolean;
+  storeUnsaved: (unsaved: Unsaved | null) => boolean;
   /** Receives the ID of each cell by name, before the page is notified of a change. */
-  identified: (ids: Map<string, string>) => void;
+  onCellIds: (ids: Map<string, string>) => void;
   /** Called when the Notebook resource has been saved. */
-  stored: () => void;
+  onStored: () => void;
   /** Called with the progress of a cell that any user runs. */
-  ran: (run: CellProgress) => void;
+  onRun: (run: CellProgress) => void;
   /** Called when the comments have changed. */
-  commented: () => void;
+  onComment: () => void;
   /** Called after reconnecting, because events were missed while offline. */
-  missed: () => void;
+  onReconnect: () => void;
 }
 
 /** An immutable snapshot of the draft for rendering. */
-export interface View {
+export interface DraftState {
   /** Null until the server has sent the shared document. */
   spec: NotebookSpec | null;
   editable: boolean;
@@ -68,7 +68,7 @@ export interface View {
   /** Messages about merge conflicts with other users' changes. */
   notes: string[];
   /** Other users who have the notebook open. */
-  people: Person[];
+  collaborators: Collaborator[];
   undo: (() => void) | null;
   redo: (() => void) | null;
 }
@@ -81,37 +81,37 @@ type Message =
   | { type: 'error'; error: ErrorDetail }
   | { type: 'hello' | 'saved' | 'comments' };
 
-const toText = (bytes: Uint8Array) => {
+const toBase64 = (bytes: Uint8Array) => {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
   return btoa(text);
 };
-const toBytes = (text: string) => Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
+const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
 
 /**
  * The editing session of a notebook: a Yjs document that is synchronized with the server. One update is in
  * flight at a time; edits made in the meantime are sent with the next.
  */
-export class Draft {
+export class NotebookDraft {
   #slug: string;
   #name: string;
-  #surroundings: Surroundings;
+  #environment: DraftEnvironment;
   #id = '';
   #document = new NotebookDocument(new Y.Doc());
-  #undoing = new Y.UndoManager(this.#document.parts);
+  #undoManager = new Y.UndoManager(this.#document.parts);
   awareness = new Awareness(this.#document.doc);
   /** The spec as of the last time that all changes were saved. */
   #base: NotebookSpec | null = null;
-  #waiting: Uint8Array[] = [];
+  #pending: Uint8Array[] = [];
   #sent: Uint8Array | null = null;
   #socket: WebSocket | null = null;
   #joining: { id: string; editable: boolean; count: number; parts: Uint8Array[] } | null = null;
   #failures = 0;
   /** The server's reason for rejecting the current document as a Notebook resource. */
-  #refused: WeirError | null = null;
+  #rejection: WeirError | null = null;
   #timers = new Map<string, ReturnType<typeof setTimeout>>();
   #listeners = new Set<() => void>();
-  #view: View = {
+  #view: DraftState = {
     spec: null,
     editable: false,
     online: false,
@@ -120,15 +120,15 @@ export class Draft {
     savedAt: null,
     error: null,
     notes: [],
-    people: [],
+    collaborators: [],
     undo: null,
     redo: null,
   };
 
-  constructor(slug: string, name: string, surroundings: Surroundings) {
+  constructor(slug: string, name: string, environment: DraftEnvironment) {
     this.#slug = slug;
     this.#name = name;
-    this.#surroundings = surroundings;
+    this.#environment = environment;
   }
 
   subscribe = (listener: () => void) => {
@@ -140,31 +140,31 @@ export class Draft {
 
   read = () => this.#view;
 
-  isSaved = () => this.#waiting.length === 0 && !this.#sent;
+  isSaved = () => this.#pending.length === 0 && !this.#sent;
 
   /** Connects, and reconnects with backoff until `close` is called. */
   open = () => {
-    const socket = this.#surroundings.connect();
+    const socket = this.#environment.connect();
     this.#socket = socket;
     socket.binaryType = 'arraybuffer';
     socket.onopen = () => socket.send(JSON.stringify({ type: 'join', notebook: this.#slug }));
     socket.onmessage = ({ data }: MessageEvent<string | ArrayBuffer>) => {
       if (socket !== this.#socket) return;
-      if (typeof data === 'string') this.#hear(JSON.parse(data) as Message);
-      else this.#take(new Uint8Array(data));
+      if (typeof data === 'string') this.#onMessage(JSON.parse(data) as Message);
+      else this.#onUpdate(new Uint8Array(data));
     };
     socket.onclose = () => {
-      if (socket === this.#socket) this.#lost();
+      if (socket === this.#socket) this.#onDisconnect();
     };
   };
 
   close = () => {
-    this.#keepNow();
+    this.#storeUnsaved();
     // Reopening starts from the server's state plus the changes stored in the browser.
-    this.#waiting = [];
+    this.#pending = [];
     this.#sent = null;
     this.awareness.setLocalState(null);
-    this.#tellNow();
+    this.#sendPresence();
     this.awareness.destroy();
     this.#id = '';
     for (const timer of this.#timers.values()) clearTimeout(timer);
@@ -177,35 +177,35 @@ export class Draft {
   /** Applies a change. Consecutive `typed` changes form one undo step until the user pauses. */
   change = (next: NotebookSpec, typed = false) => {
     if (!this.#view.editable || next === this.#view.spec) return;
-    if (!typed) this.#undoing.stopCapturing();
+    if (!typed) this.#undoManager.stopCapturing();
     this.#document.write(next, STEP);
-    if (!typed) this.#undoing.stopCapturing();
+    if (!typed) this.#undoManager.stopCapturing();
   };
 
   /** Returns the shared text of a cell, for an editor to bind to. */
   textOf = (cell: string) => this.#document.textOf(cell);
 
-  get undoing() {
-    return this.#undoing;
+  get undoManager() {
+    return this.#undoManager;
   }
 
   /** Broadcasts which cell has the focus on this page. */
-  at = (cell: string | null) => {
+  setFocusedCell = (cell: string | null) => {
     if (this.awareness.getLocalState()?.cell !== cell) this.awareness.setLocalStateField('cell', cell);
   };
 
-  forgetNotes = () => this.#show({ notes: [] });
+  dismissNotes = () => this.#publish({ notes: [] });
 
   /** Reconnects immediately to retry after an error. */
   retry = () => {
     this.#failures = 0;
     this.#socket?.close();
-    if (this.#timers.has('open')) this.#later('open', 0, this.open);
+    if (this.#timers.has('open')) this.#schedule('open', 0, this.open);
   };
 
-  #show(part: Partial<View>) {
-    if (part.spec) this.#surroundings.identified(this.#document.cellIds());
-    const { undoStack, redoStack } = this.#undoing;
+  #publish(part: Partial<DraftState>) {
+    if (part.spec) this.#environment.onCellIds(this.#document.cellIds());
+    const { undoStack, redoStack } = this.#undoManager;
     this.#view = {
       ...this.#view,
       ...part,
@@ -216,48 +216,51 @@ export class Draft {
     for (const listener of this.#listeners) listener();
   }
 
-  #undo = () => void this.#undoing.undo();
-  #redo = () => void this.#undoing.redo();
+  #undo = () => void this.#undoManager.undo();
+  #redo = () => void this.#undoManager.redo();
 
-  #later(what: string, millis: number, run: () => void) {
-    clearTimeout(this.#timers.get(what));
+  #schedule(timerName: string, millis: number, run: () => void) {
+    clearTimeout(this.#timers.get(timerName));
     const timer = setTimeout(() => {
-      this.#timers.delete(what);
+      this.#timers.delete(timerName);
       run();
     }, millis);
-    this.#timers.set(what, timer);
+    this.#timers.set(timerName, timer);
   }
 
-  #hear(message: Message) {
+  #onMessage(message: Message) {
     if (message.type === 'joined') {
       const { document, editable, parts } = message;
       this.#joining = { id: document, editable, count: parts, parts: [] };
-      if (parts === 0) this.#show({ online: true, editable: false });
+      if (parts === 0) this.#publish({ online: true, editable: false });
     } else if (message.type === 'saved') {
       this.#sent = null;
       this.#failures = 0;
       if (this.isSaved()) this.#allSaved();
       this.#send();
     } else if (message.type === 'presence') {
-      const look = lookOf(message.name);
-      const state = modifyAwarenessUpdate(toBytes(message.state), (said) => said && { ...said, user: look });
+      const appearance = presenceStyle(message.name);
+      const state = modifyAwarenessUpdate(
+        fromBase64(message.state),
+        (remote) => remote && { ...remote, user: appearance },
+      );
       applyAwarenessUpdate(this.awareness, state, SERVER);
     } else if (message.type === 'stored') {
-      this.#refused = message.error ? new WeirError(400, message.error) : null;
-      this.#show({ error: this.#refused });
-      this.#surroundings.stored();
+      this.#rejection = message.error ? new WeirError(400, message.error) : null;
+      this.#publish({ error: this.#rejection });
+      this.#environment.onStored();
     } else if (message.type === 'run') {
-      this.#surroundings.ran(message.run);
+      this.#environment.onRun(message.run);
     } else if (message.type === 'comments') {
-      this.#surroundings.commented();
+      this.#environment.onComment();
     } else if (message.type === 'error') {
-      this.#show({ error: new WeirError(400, message.error) });
+      this.#publish({ error: new WeirError(400, message.error) });
       // Reconnect, which resends the rejected update together with later edits.
       this.#socket?.close();
     }
   }
 
-  #take(bytes: Uint8Array) {
+  #onUpdate(bytes: Uint8Array) {
     const joining = this.#joining;
     if (!joining) {
       Y.applyUpdate(this.#document.doc, bytes, SERVER);
@@ -266,126 +269,127 @@ export class Draft {
     joining.parts.push(bytes);
     if (joining.parts.length < joining.count) return;
     this.#joining = null;
-    this.#joined(joining.id, joining.editable, Y.mergeUpdates(joining.parts));
+    this.#onJoined(joining.id, joining.editable, Y.mergeUpdates(joining.parts));
   }
 
-  #joined(id: string, editable: boolean, state: Uint8Array) {
+  #onJoined(id: string, editable: boolean, state: Uint8Array) {
     const unsaved =
-      this.#id === id ? null : (this.#unsaved() ?? (editable ? this.#surroundings.kept() : null));
-    if (this.#id === id) this.#surroundings.missed();
-    else this.#begin(id);
+      this.#id === id ? null : (this.#unsaved() ?? (editable ? this.#environment.loadUnsaved() : null));
+    if (this.#id === id) this.#environment.onReconnect();
+    else this.#startDocument(id);
     const { doc } = this.#document;
     Y.applyUpdate(doc, state, SERVER);
     const theirs = this.#document.read();
     this.#base ??= theirs;
-    this.#show({ spec: theirs, editable, online: true });
-    if (unsaved?.document === id) Y.applyUpdate(doc, toBytes(unsaved.edit), 'kept');
+    this.#publish({ spec: theirs, editable, online: true });
+    if (unsaved?.document === id) Y.applyUpdate(doc, fromBase64(unsaved.edit), 'kept');
     else if (unsaved) {
       const { spec, notes } = merge(unsaved.base, unsaved.spec, theirs);
       this.#document.write(spec, STEP);
-      this.#show({ notes });
-    } else if (editable) this.#offer(state);
+      this.#publish({ notes });
+    } else if (editable) this.#queueMissing(state);
     if (this.isSaved()) {
       this.#failures = 0;
-      this.#surroundings.keep(null);
-      this.#show({ error: null });
+      this.#environment.storeUnsaved(null);
+      this.#publish({ error: null });
     }
-    this.awareness.setLocalState({ ...this.awareness.getLocalState(), user: lookOf(this.#name) });
+    this.awareness.setLocalState({ ...this.awareness.getLocalState(), user: presenceStyle(this.#name) });
     this.#send();
   }
 
   /** Queues the updates that the server is missing. */
-  #offer(state: Uint8Array) {
-    const has = Y.encodeStateVectorFromUpdate(state);
-    const clocks = Y.decodeStateVector(has);
+  #queueMissing(state: Uint8Array) {
+    const serverVector = Y.encodeStateVectorFromUpdate(state);
+    const clocks = Y.decodeStateVector(serverVector);
     const { doc } = this.#document;
     const own = [...Y.decodeStateVector(Y.encodeStateVector(doc))];
-    const lacks = !this.isSaved() || own.some(([client, clock]) => (clocks.get(client) ?? 0) < clock);
+    const isMissing = !this.isSaved() || own.some(([client, clock]) => (clocks.get(client) ?? 0) < clock);
     this.#sent = null;
-    this.#waiting = lacks ? [Y.encodeStateAsUpdate(doc, has)] : [];
+    this.#pending = isMissing ? [Y.encodeStateAsUpdate(doc, serverVector)] : [];
   }
 
   /** Starts a new document: on the first join, or after the server has recreated it. */
-  #begin(id: string) {
+  #startDocument(id: string) {
     const doc = new Y.Doc();
     this.awareness.destroy();
-    this.#undoing.destroy();
+    this.#undoManager.destroy();
     this.#id = id;
     this.#document = new NotebookDocument(doc);
     this.#base = null;
-    this.#waiting = [];
+    this.#pending = [];
     this.#sent = null;
-    this.#undoing = new Y.UndoManager(this.#document.parts, { trackedOrigins: new Set([STEP]) });
+    this.#undoManager = new Y.UndoManager(this.#document.parts, { trackedOrigins: new Set([STEP]) });
     for (const event of ['stack-item-added', 'stack-item-popped'] as const) {
-      this.#undoing.on(event, () => this.#show({}));
+      this.#undoManager.on(event, () => this.#publish({}));
     }
     doc.on('update', (update: Uint8Array, origin: unknown) => {
       if (origin !== SERVER) {
-        this.#waiting.push(update);
+        this.#pending.push(update);
         this.#send();
-        if (!this.#view.online) this.#later('keep', KEEP_MILLIS, this.#keepNow);
+        if (!this.#view.online) this.#schedule('keep', STORE_DELAY_MILLIS, this.#storeUnsaved);
       }
-      this.#show({ spec: this.#document.read() });
+      this.#publish({ spec: this.#document.read() });
     });
     this.awareness = new Awareness(doc);
     this.awareness.on('update', ({ added }: { added: number[] }, origin: unknown) => {
       // Also broadcast when a user joins, because that user has not seen this page's presence yet.
-      if (origin === 'local' || added.length > 0) this.#later('tell', TELL_MILLIS, this.#tellNow);
+      if (origin === 'local' || added.length > 0)
+        this.#schedule('tell', PRESENCE_DELAY_MILLIS, this.#sendPresence);
     });
-    this.awareness.on('change', () => this.#show({ people: othersIn(this.awareness) }));
+    this.awareness.on('change', () => this.#publish({ collaborators: collaboratorsIn(this.awareness) }));
   }
 
-  #tellNow = () => {
+  #sendPresence = () => {
     const { clientID, meta } = this.awareness;
     if (!this.#view.online || !this.#id || !meta.has(clientID)) return;
     if (this.#sent) {
       // The server handles messages in order, so let a pending edit go before the cursor position.
-      this.#later('tell', TELL_MILLIS, this.#tellNow);
+      this.#schedule('tell', PRESENCE_DELAY_MILLIS, this.#sendPresence);
       return;
     }
-    const state = toText(encodeAwarenessUpdate(this.awareness, [clientID]));
+    const state = toBase64(encodeAwarenessUpdate(this.awareness, [clientID]));
     this.#socket?.send(JSON.stringify({ type: 'presence', state }));
   };
 
   #send() {
-    if (!this.#view.online || this.#sent || this.#waiting.length === 0) return;
-    const parts = splitUpdate(Y.mergeUpdates(this.#waiting), EDIT_BYTES_MAX);
+    if (!this.#view.online || this.#sent || this.#pending.length === 0) return;
+    const parts = splitUpdate(Y.mergeUpdates(this.#pending), EDIT_BYTES_MAX);
     if (parts.some((part) => part.length > EDIT_BYTES_MAX)) {
       const message = 'A single change is larger than 1 MB and cannot be saved.';
       const hint = 'Download the notebook from its menu, shorten the cell and import it as a new notebook.';
-      this.#show({ error: new WeirError(413, { code: 'BODY_TOO_LARGE', message, hint }) });
+      this.#publish({ error: new WeirError(413, { code: 'BODY_TOO_LARGE', message, hint }) });
       return;
     }
     this.#sent = parts[0] as Uint8Array;
-    this.#waiting = parts.slice(1);
+    this.#pending = parts.slice(1);
     this.#socket?.send(this.#sent as Uint8Array<ArrayBuffer>);
   }
 
   #allSaved() {
     this.#base = this.#view.spec;
-    this.#surroundings.keep(null);
-    this.#show({ savedAt: Date.now(), storageFull: false, error: this.#refused });
+    this.#environment.storeUnsaved(null);
+    this.#publish({ savedAt: Date.now(), storageFull: false, error: this.#rejection });
   }
 
   #unsaved(): Unsaved | null {
     const { spec } = this.#view;
     if (this.isSaved() || !spec) return null;
-    const edits = this.#sent ? [this.#sent, ...this.#waiting] : this.#waiting;
-    return { document: this.#id, edit: toText(Y.mergeUpdates(edits)), base: this.#base ?? spec, spec };
+    const edits = this.#sent ? [this.#sent, ...this.#pending] : this.#pending;
+    return { document: this.#id, edit: toBase64(Y.mergeUpdates(edits)), base: this.#base ?? spec, spec };
   }
 
-  #keepNow = () => {
+  #storeUnsaved = () => {
     const unsaved = this.#unsaved();
-    if (unsaved) this.#show({ storageFull: !this.#surroundings.keep(unsaved) });
+    if (unsaved) this.#publish({ storageFull: !this.#environment.storeUnsaved(unsaved) });
   };
 
-  #lost() {
+  #onDisconnect() {
     this.#joining = null;
-    if (this.#sent) this.#waiting.unshift(this.#sent);
+    if (this.#sent) this.#pending.unshift(this.#sent);
     this.#sent = null;
-    this.#keepNow();
-    this.#show({ online: false, people: [] });
-    this.#later('open', Math.min(RETRY_MILLIS * 2 ** this.#failures, RETRY_MILLIS_MAX), this.open);
+    this.#storeUnsaved();
+    this.#publish({ online: false, collaborators: [] });
+    this.#schedule('open', Math.min(RETRY_MILLIS * 2 ** this.#failures, RETRY_MILLIS_MAX), this.open);
     this.#failures++;
   }
 }

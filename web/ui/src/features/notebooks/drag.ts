@@ -16,7 +16,7 @@ const isBelow = (event: React.DragEvent<HTMLElement>) => {
 };
 
 /** Returns the props of a drop target. A line shows where the cell would be inserted. */
-export const dropPlace = (target: string, drop: (name: string, target: string, below: boolean) => void) => ({
+export const dropTarget = (target: string, drop: (name: string, target: string, below: boolean) => void) => ({
   onDragOver: (event: React.DragEvent<HTMLElement>) => {
     if (!event.dataTransfer.types.includes(TYPE)) return;
     event.preventDefault();

@@ -1,9 +1,17 @@
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { dateTime, exact, formatCell } from '../../ui/format.ts';
-import { freeName, nameFrom } from '../builder/draft.ts';
+import { nameFrom, uniqueName } from '../builder/draft.ts';
 import type { ResultData } from '../charts/data.ts';
 import { JupyterSession, type Magic, parseMagic } from './jupyterSession.ts';
-import { CELLS_MAX, cellTitle, LETTERS_MAX, type Parameter, settled, textOf, withText } from './notebook.ts';
+import {
+  CELL_CHARACTERS_MAX,
+  CELLS_MAX,
+  cellTitle,
+  type Parameter,
+  textOf,
+  withChartsBelowQueries,
+  withText,
+} from './notebook.ts';
 import type { CellResult } from './results.ts';
 
 /** The most rows of a result that an exported file contains. */
@@ -155,7 +163,7 @@ export function fromJupyter(
     const exported =
       magic && own?.name && !session.hasVariables ? { sql: magic.sql, expanded: magic.sql } : null;
     const query = exported ?? (magic ? translate(session, magic) : plain);
-    const name = freeName(nameFrom(String(own?.name ?? magic?.name ?? ''), query ? 'query' : 'text'), [
+    const name = uniqueName(nameFrom(String(own?.name ?? magic?.name ?? ''), query ? 'query' : 'text'), [
       ...cells.map((cell) => cell.name),
       ...(magic?.name ? tableNames : []),
     ]);
@@ -169,15 +177,15 @@ export function fromJupyter(
       cells.push({ name, type: 'Chart', chart: own.chart });
       return;
     }
-    const said =
+    const content =
       query?.sql ??
       (cell_type === 'code' ? fenced('python', whole.replace(/(:\/\/[^\s:/@]*:)\S+@/g, '$1***@')) : whole);
-    if (said.length > LETTERS_MAX) {
+    if (content.length > CELL_CHARACTERS_MAX) {
       throw new Error(
-        `Cell ${i + 1} has ${exact(said.length)} characters; the limit is ${exact(LETTERS_MAX)}. Shorten it first.`,
+        `Cell ${i + 1} has ${exact(content.length)} characters; the limit is ${exact(CELL_CHARACTERS_MAX)}. Shorten it first.`,
       );
     }
-    cells.push(withText({ name, type: query ? 'Query' : 'Text' }, said));
+    cells.push(withText({ name, type: query ? 'Query' : 'Text' }, content));
   });
   if (cells.length === 0) throw new Error('The notebook has no cells.');
   const stored = Array.isArray(weir?.parameters) ? weir.parameters : [];
@@ -191,14 +199,14 @@ export function fromJupyter(
         `The import notes need one more cell than the limit of ${exact(CELLS_MAX)}. Remove a cell first.`,
       );
     const list = `### Import from Jupyter\n\n${notes.map((note) => `- ${note}`).join('\n')}`;
-    const name = freeName(
+    const name = uniqueName(
       'import-notes',
       cells.map((cell) => cell.name),
     );
-    cells.unshift({ name, type: 'Text', text: list.slice(0, LETTERS_MAX) });
+    cells.unshift({ name, type: 'Text', text: list.slice(0, CELL_CHARACTERS_MAX) });
   }
   return {
-    cells: settled(cells),
+    cells: withChartsBelowQueries(cells),
     ...(parameters.length > 0 && { parameters }),
     ...(title && { title: String(title) }),
   };

@@ -1,4 +1,4 @@
-import { quoted, sqlPieces } from '../../ui/sql.ts';
+import { quoteIdentifier, tokenizeSql } from '../../ui/sql.ts';
 import type { Parameter } from './notebook.ts';
 
 const PARAMETERS_MAX = 50;
@@ -98,7 +98,7 @@ export class JupyterSession {
   /** Replaces templates with parameters or, where SQL allows none, with their values. Null if a value is unknown. */
   expand(sql: string, notes: string[]): string | null {
     let before = '';
-    const pieces = sqlPieces(sql).map(({ text, kind }) => {
+    const pieces = tokenizeSql(sql).map(({ text, kind }) => {
       const whole = kind === 's' ? /^'\{\{\s*(\w+)\s*\}\}'$/.exec(text)?.[1] : undefined;
       const compared = whole && /[=<>]\s*$/.test(before) && this.variables.get(whole)?.type === 'Text';
       const single = kind === 's' ? /(?:(?<!\{)\{|\$)(\w+)/.exec(text)?.[1] : undefined;
@@ -108,7 +108,7 @@ export class JupyterSession {
       if (kind === 'co') return text.replace(TEMPLATE, '$1');
       return (compared && this.parameter(whole)) || text;
     });
-    const code = sqlPieces(sql)
+    const code = tokenizeSql(sql)
       .map(({ text, kind }) => (kind === 's' || kind === 'co' ? ' ' : text))
       .join('');
     for (const [, name = ''] of code.matchAll(/(?<![:\w]):(\w+)/g))
@@ -123,7 +123,7 @@ export class JupyterSession {
   }
 
   private readBy(sql: string, own: string): Map<string, Snippet> {
-    const code = sqlPieces(sql)
+    const code = tokenizeSql(sql)
       .map(({ text, kind }) => (kind === 's' || kind === 'co' ? ' ' : text.replaceAll('"', ' ')))
       .join('');
     const isRead = (name: string) =>
@@ -148,11 +148,13 @@ export class JupyterSession {
       const current = this.isCurrent(snippet);
       // JupySQL expands a snippet with the latest definitions of the snippets that it reads.
       const body = current
-        ? `SELECT * FROM ${quoted(table)}`
+        ? `SELECT * FROM ${quoteIdentifier(table)}`
         : this.resolve(snippet.sql, name, [...path, name]);
       if (body === null) return null;
       if (!current || table !== name.toLowerCase())
-        definitions.push(`${quoted(name)} AS (${current ? body : `\n${body.replace(/;\s*$/, '')}\n`})`);
+        definitions.push(
+          `${quoteIdentifier(name)} AS (${current ? body : `\n${body.replace(/;\s*$/, '')}\n`})`,
+        );
     }
     if (definitions.length === 0) return sql;
     const [start = '', comments, keyword] =

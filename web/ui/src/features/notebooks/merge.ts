@@ -1,12 +1,12 @@
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { freeName, isSame } from '../builder/draft.ts';
-import { settled, textOf, withText } from './notebook.ts';
+import { isSame, uniqueName } from '../builder/draft.ts';
+import { textOf, withChartsBelowQueries, withText } from './notebook.ts';
 
 /** A text edit: the characters from `from` to `to` are replaced with `insert`. */
 export interface Edit {
   from: number;
   to: number;
-  put: string;
+  insert: string;
 }
 
 /** Returns the smallest single edit that turns one text into the other. */
@@ -16,7 +16,7 @@ export function editOf(old: string, now: string): Edit {
   while (from < most && old[from] === now[from]) from++;
   let end = 0;
   while (end < most - from && old[old.length - 1 - end] === now[now.length - 1 - end]) end++;
-  return { from, to: old.length - end, put: now.slice(from, now.length - end) };
+  return { from, to: old.length - end, insert: now.slice(from, now.length - end) };
 }
 
 /** Merges two edits of a text; null if they overlap. */
@@ -29,9 +29,9 @@ export function mergeText(base: string, mine: string, theirs: string): string | 
   if (first.to > second.from) return null;
   return (
     base.slice(0, first.from) +
-    first.put +
+    first.insert +
     base.slice(first.to, second.from) +
-    second.put +
+    second.insert +
     base.slice(second.to)
   );
 }
@@ -48,18 +48,18 @@ function mergeFields<T extends object>(base: T | undefined, mine: T, theirs: T):
 interface Merged {
   cell: NotebookCell;
   /** The remote version of the cell, if it conflicts with the local one. */
-  beside?: NotebookCell;
+  conflicting?: NotebookCell;
 }
 
 function mergeCell(base: NotebookCell | undefined, mine: NotebookCell, theirs: NotebookCell): Merged {
   if (isSame(mine, theirs) || (base && isSame(base, theirs))) return { cell: mine };
   if (base && isSame(base, mine)) return { cell: theirs };
-  if (mine.type !== theirs.type) return { cell: mine, beside: theirs };
+  if (mine.type !== theirs.type) return { cell: mine, conflicting: theirs };
   if (mine.chart && theirs.chart) {
     return { cell: { ...mine, chart: mergeFields(base?.chart, mine.chart, theirs.chart) } };
   }
   const text = mergeText(base ? textOf(base) : '', textOf(mine), textOf(theirs));
-  return text === null ? { cell: mine, beside: theirs } : { cell: withText(mine, text) };
+  return text === null ? { cell: mine, conflicting: theirs } : { cell: withText(mine, text) };
 }
 
 const namesOf = (spec: NotebookSpec) => spec.cells.map((cell) => cell.name);
@@ -72,11 +72,11 @@ function orderOf(base: string[], mine: string[], theirs: string[]): string[] {
   const moved = both(mine, base).join() !== both(base, mine).join();
   const [lead, other] = moved ? [mine, theirs] : [theirs, mine];
   const order = [...lead];
-  const there = new Set(order);
+  const present = new Set(order);
   other.forEach((name, i) => {
-    if (there.has(name)) return;
+    if (present.has(name)) return;
     order.splice(order.indexOf(other[i - 1] ?? '') + 1, 0, name);
-    there.add(name);
+    present.add(name);
   });
   return order;
 }
@@ -98,11 +98,11 @@ export function merge(
   for (const name of names) {
     const [old, a, b] = [was.get(name), own.get(name), other.get(name)];
     if (a && b) {
-      const { cell, beside } = mergeCell(old, a, b);
+      const { cell, conflicting } = mergeCell(old, a, b);
       cells.push(cell);
-      if (beside) {
-        const copy = freeName(name, [...names, ...cells.map((each) => each.name)]);
-        cells.push({ ...beside, name: copy });
+      if (conflicting) {
+        const copy = uniqueName(name, [...names, ...cells.map((each) => each.name)]);
+        cells.push({ ...conflicting, name: copy });
         notes.push(`Another user also changed “${name}”. Their version is below it, as “${copy}”.`);
       }
       continue;
@@ -118,5 +118,5 @@ export function merge(
     if (query) cells.unshift(query);
   }
   const rest = mergeFields({ ...base, cells: [] }, { ...mine, cells: [] }, { ...theirs, cells: [] });
-  return { spec: { ...rest, cells: settled(cells) }, notes };
+  return { spec: { ...rest, cells: withChartsBelowQueries(cells) }, notes };
 }

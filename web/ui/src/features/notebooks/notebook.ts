@@ -1,11 +1,11 @@
 import type { Notebook, NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { changesOf, freeName, isSame, metadataOf, nameFrom } from '../builder/draft.ts';
+import { changesOf, isSame, metadataOf, nameFrom, uniqueName } from '../builder/draft.ts';
 
 /** These limits match the server's. */
 export const CELLS_MAX = 1000;
-export const LETTERS_MAX = 100_000;
+export const CELL_CHARACTERS_MAX = 100_000;
 /** Slightly below the server's limit, which also counts names and charts. */
-export const ALL_LETTERS_MAX = 950_000;
+export const NOTEBOOK_CHARACTERS_MAX = 950_000;
 
 export type CellKind = NotebookCell['type'];
 export type Parameter = NonNullable<NotebookSpec['parameters']>[number];
@@ -22,13 +22,13 @@ export const withText = (cell: NotebookCell, text: string): NotebookCell =>
   cell.type === 'Query' ? { ...cell, sql: text || BLANK } : { ...cell, text: text || BLANK };
 
 /** Returns the total number of characters in all cells. */
-export const lettersOf = (spec: NotebookSpec) =>
+export const characterCount = (spec: NotebookSpec) =>
   spec.cells.reduce((sum, cell) => sum + textOf(cell).length, 0);
 
 function withoutEmpty(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutEmpty);
   if (value === null || typeof value !== 'object') return value;
-  const kept = Object.entries(value)
+  const stored = Object.entries(value)
     .map(([key, each]) => [key, withoutEmpty(each)] as const)
     .filter(([key, each]) => {
       // The empty string is a value of a text parameter; without a default the parameter is NULL.
@@ -36,11 +36,11 @@ function withoutEmpty(value: unknown): unknown {
       const empty = typeof each === 'object' && each !== null && Object.keys(each).length === 0;
       return !empty && each !== undefined && each !== null && each !== '' && each !== false;
     });
-  return Object.fromEntries(kept);
+  return Object.fromEntries(stored);
 }
 
 /** Removes empty and default values, so that versions differ only in what users wrote. */
-export const tidy = (spec: NotebookSpec): NotebookSpec => ({
+export const normalize = (spec: NotebookSpec): NotebookSpec => ({
   ...(withoutEmpty(spec) as NotebookSpec),
   cells: spec.cells.map((cell) => withoutEmpty(cell) as NotebookCell),
   namespace: spec.namespace || 'default',
@@ -51,7 +51,7 @@ export const resourceOf = (slug: string, spec: NotebookSpec, old?: Notebook): No
   apiVersion: 'weir.dev/v1alpha1',
   kind: 'Notebook',
   metadata: metadataOf(slug, old?.metadata.labels),
-  spec: tidy(spec),
+  spec: normalize(spec),
 });
 
 const NAMES: Record<CellKind, string> = { Text: 'text', Query: 'query', Chart: 'chart' };
@@ -66,7 +66,7 @@ export function cellTitle(cell: NotebookCell): string {
 }
 
 /** Reorders cells so that every chart is below its query. */
-export function settled(cells: NotebookCell[]): NotebookCell[] {
+export function withChartsBelowQueries(cells: NotebookCell[]): NotebookCell[] {
   let order = cells;
   for (const chart of cells) {
     const source = chart.chart ? order.findIndex((cell) => cell.name === chart.chart?.query) : -1;
@@ -83,20 +83,23 @@ export function addCell(
   cell: NotebookCell,
   at: number,
 ): { spec: NotebookSpec; name: string } {
-  const name = freeName(
+  const name = uniqueName(
     cell.name || NAMES[cell.type],
     spec.cells.map((each) => each.name),
   );
-  return { spec: { ...spec, cells: settled(spec.cells.toSpliced(at, 0, { ...cell, name })) }, name };
+  return {
+    spec: { ...spec, cells: withChartsBelowQueries(spec.cells.toSpliced(at, 0, { ...cell, name })) },
+    name,
+  };
 }
 
 /** Returns the cells that removing a cell deletes: the cell itself and its charts. */
-export const goneWith = (spec: NotebookSpec, name: string) =>
+export const cellsRemovedWith = (spec: NotebookSpec, name: string) =>
   spec.cells.filter((cell) => cell.name === name || cell.chart?.query === name);
 
 export function removeCell(spec: NotebookSpec, name: string): NotebookSpec {
-  const gone = goneWith(spec, name);
-  const cells = spec.cells.filter((cell) => !gone.includes(cell));
+  const removed = cellsRemovedWith(spec, name);
+  const cells = spec.cells.filter((cell) => !removed.includes(cell));
   // A notebook must have at least one cell.
   return { ...spec, cells: cells.length > 0 ? cells : [{ ...emptyCell('Query'), name: NAMES.Query }] };
 }
@@ -105,7 +108,7 @@ export function removeCell(spec: NotebookSpec, name: string): NotebookSpec {
 export function moveCell(spec: NotebookSpec, name: string, to: number): NotebookSpec {
   const cell = spec.cells.find((each) => each.name === name);
   if (!cell || to < 0 || to >= spec.cells.length) return spec;
-  const cells = settled(spec.cells.filter((each) => each !== cell).toSpliced(to, 0, cell));
+  const cells = withChartsBelowQueries(spec.cells.filter((each) => each !== cell).toSpliced(to, 0, cell));
   return cells.every((each, i) => each === spec.cells[i]) ? spec : { ...spec, cells };
 }
 
@@ -121,7 +124,7 @@ export function renameCell(
   wanted: string,
 ): { spec: NotebookSpec; name: string } {
   const others = spec.cells.map((cell) => cell.name).filter((name) => name !== old);
-  const name = freeName(nameFrom(wanted, old), others);
+  const name = uniqueName(nameFrom(wanted, old), others);
   const cells = spec.cells.map((cell) => {
     if (cell.name === old) return { ...cell, name };
     return cell.chart?.query === old ? { ...cell, chart: { ...cell.chart, query: name } } : cell;
@@ -132,10 +135,10 @@ export function renameCell(
 /** Overrides parameter defaults with the user's values; null unsets a parameter. */
 export function withValues(
   spec: NotebookSpec,
-  setTo: (parameter: Parameter) => string | null | undefined,
+  valueFor: (parameter: Parameter) => string | null | undefined,
 ): NotebookSpec {
   const parameters = (spec.parameters ?? []).map((parameter) => {
-    const value = setTo(parameter);
+    const value = valueFor(parameter);
     return value === undefined ? parameter : { ...parameter, default: value ?? undefined };
   });
   return isSame(parameters, spec.parameters ?? []) ? spec : { ...spec, parameters };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { WeirError } from '../../api/client.ts';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { nameAt, partsOf, threadsOf } from './comments.ts';
+import { mentionAt, splitMentions, threadsOf } from './comments.ts';
 import { fromJupyter, toJupyter, toMarkdown } from './exchange.ts';
 import { merge, mergeText } from './merge.ts';
 import {
@@ -10,17 +10,17 @@ import {
   changesBetween,
   emptyCell,
   moveCell,
+  normalize,
   removeCell,
   renameCell,
   resourceOf,
   textOf,
-  tidy,
   withValues,
 } from './notebook.ts';
-import { type CellResult, isStale, placed } from './results.ts';
+import { type CellResult, isStale, relocateError } from './results.ts';
 
 const query = (name: string, sql = `SELECT '${name}'`): NotebookCell => ({ name, type: 'Query', sql });
-const text = (name: string, words: string): NotebookCell => ({ name, type: 'Text', text: words });
+const text = (name: string, labels: string): NotebookCell => ({ name, type: 'Text', text: labels });
 const chart = (name: string, of: string): NotebookCell => ({
   name,
   type: 'Chart',
@@ -49,15 +49,15 @@ describe('comments', () => {
   it('should be grouped by cell, with their replies', () => {
     const threads = threadsOf([comment('1', '1', 'a'), comment('2', '2', 'b'), comment('3', '1', 'a')]);
     expect([...threads.keys()]).toEqual(['a', 'b']);
-    expect(threads.get('a')?.map(({ answers }) => answers.map(({ id }) => id))).toEqual([['3']]);
+    expect(threads.get('a')?.map(({ replies }) => replies.map(({ id }) => id))).toEqual([['3']]);
   });
 
   it('should detect a mention after @', () => {
-    expect(nameAt('hi @be', 6)).toBe('be');
-    expect(nameAt('@', 1)).toBe('');
-    expect(nameAt('me@example.com', 14)).toBeNull();
-    expect(nameAt('@ben ', 5)).toBeNull();
-    expect(partsOf('Right, @ben?')).toEqual(['Right, ', '@ben', '?']);
+    expect(mentionAt('hi @be', 6)).toBe('be');
+    expect(mentionAt('@', 1)).toBe('');
+    expect(mentionAt('me@example.com', 14)).toBeNull();
+    expect(mentionAt('@ben ', 5)).toBeNull();
+    expect(splitMentions('Right, @ben?')).toEqual(['Right, ', '@ben', '?']);
   });
 });
 
@@ -126,12 +126,12 @@ describe('cells', () => {
 
   it('should map an error to its position in the cell', () => {
     const error = new WeirError(400, { code: 'SYNTAX_ERROR', message: 'No', line: 2, column: 40 });
-    expect(placed(error, '-- x\nSELECT', 30).column).toBe(10);
-    expect(placed(error, '-- x\nSELECT', 50)).toMatchObject({
+    expect(relocateError(error, '-- x\nSELECT', 30).column).toBe(10);
+    expect(relocateError(error, '-- x\nSELECT', 50)).toMatchObject({
       line: null,
       message: expect.stringMatching(/reads: No/),
     });
-    expect(placed(error, 'SELECT\n1', 30)).toBe(error);
+    expect(relocateError(error, 'SELECT\n1', 30)).toBe(error);
   });
 });
 
@@ -179,14 +179,14 @@ describe('files', () => {
   };
 
   it('should export Markdown with escaped results', () => {
-    const words = toMarkdown(whole, (name) => (name === 'a' ? result : undefined));
-    expect(words).toContain('# T\n\n- `$p`: 1\n\nHello\n\n```sql\nSELECT $p\n```');
-    expect(words).toContain('| n\\|m |\n| --- |\n| \\<b>a b |');
+    const labels = toMarkdown(whole, (name) => (name === 'a' ? result : undefined));
+    expect(labels).toContain('# T\n\n- `$p`: 1\n\nHello\n\n```sql\nSELECT $p\n```');
+    expect(labels).toContain('| n\\|m |\n| --- |\n| \\<b>a b |');
   });
 
   it('should round-trip through Jupyter', () => {
     const { title, ...back } = fromJupyter(toJupyter(whole, () => result));
-    expect([title, tidy({ ...whole, ...back })]).toEqual(['T', whole]);
+    expect([title, normalize({ ...whole, ...back })]).toEqual(['T', whole]);
   });
 
   it('should import statements and text from Jupyter, but no outputs', () => {
@@ -200,8 +200,8 @@ describe('files', () => {
       { cell_type: 'code', source: '%sql SELECT 2' },
       { cell_type: 'code', source: 'print(1)' },
     ];
-    const made = fromJupyter(JSON.stringify({ nbformat: 4, cells }));
-    expect(made.cells).toEqual([
+    const created = fromJupyter(JSON.stringify({ nbformat: 4, cells }));
+    expect(created.cells).toEqual([
       text(
         'import-notes',
         '### Import from Jupyter\n\n- Cell 4 (`text-2`): Python code is imported as text and does not run',

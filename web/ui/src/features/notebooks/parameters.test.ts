@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { tidy } from './notebook.ts';
+import { normalize } from './notebook.ts';
 
 it('keeps the empty default of a text parameter, which is not NULL', () => {
-  const { parameters } = tidy({
+  const { parameters } = normalize({
     title: 'Search',
     warehouseRef: { name: 'local' },
     cells: [],

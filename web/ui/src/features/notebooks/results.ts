@@ -64,11 +64,11 @@ export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, 
   );
 }
 
-const BEGIN = /^(?:\s|--[^\n]*|\/\*[\s\S]*?\*\/)*/;
+const LEADING_COMMENTS = /^(?:\s|--[^\n]*|\/\*[\s\S]*?\*\/)*/;
 
 /** Maps an error position back to the cell, whose query is prefixed with the cells that it reads. */
-export function placed(error: WeirError, sql: string, lettersAhead: number): WeirError {
-  const firstLine = (BEGIN.exec(sql)?.[0] ?? '').split('\n').length;
+export function relocateError(error: WeirError, sql: string, lettersAhead: number): WeirError {
+  const firstLine = (LEADING_COMMENTS.exec(sql)?.[0] ?? '').split('\n').length;
   if (lettersAhead === 0 || error.line !== firstLine || error.column === null) return error;
   const column = error.column - lettersAhead;
   const { status, code, hint, queryId, line, length } = error;
@@ -82,7 +82,11 @@ export function placed(error: WeirError, sql: string, lettersAhead: number): Wei
       });
 }
 
-const ended = (started: QueryStatus, signal: AbortSignal, onStatus: (status: QueryStatus) => void) =>
+const awaitCompletion = (
+  started: QueryStatus,
+  signal: AbortSignal,
+  onStatus: (status: QueryStatus) => void,
+) =>
   new Promise<QueryStatus>((resolve, reject) => {
     if (isFinal(started.state)) {
       resolve(started);
@@ -125,8 +129,10 @@ export function runCell(
     queryFn: async ({ signal }) => {
       const sql = spec.cells.find((cell) => cell.name === name)?.sql ?? '';
       const started = await startCell(slug, name, withCellsFor(slug, spec, name), { signal });
-      const status = await ended(started.query, signal, (now) => client.setQueryData(progress, now));
-      if (status.state !== 'SUCCEEDED') throw placed(failureOf(status), sql, started.lettersAhead);
+      const status = await awaitCompletion(started.query, signal, (now) =>
+        client.setQueryData(progress, now),
+      );
+      if (status.state !== 'SUCCEEDED') throw relocateError(failureOf(status), sql, started.lettersAhead);
       const { columns, rows } = await loadRows(status.id, 0, ROWS_MAX, signal);
       return { status, columns, rows, sql, reads: started.reads, values: started.values };
     },
@@ -170,9 +176,9 @@ export function showResults(client: QueryClient, slug: string, runs: CellRun[]) 
     // The server stores a result under the name that its cell had then, which another cell may have now.
     const cached = client.getQueriesData<CellResult>({ queryKey: ['notebook-result', slug] });
     if (cached.some(([, shown]) => shown?.status.id === status.id && shown.sql === sql)) continue;
-    const kept = { status, columns: status.columns, rows, sql, reads: reads ?? {}, values: values ?? {} };
+    const stored = { status, columns: status.columns, rows, sql, reads: reads ?? {}, values: values ?? {} };
     client.setQueryData(resultKey(client, slug, name), (shown: CellResult | undefined) =>
-      shown && shown.status.submittedEpochMillis >= status.submittedEpochMillis ? shown : kept,
+      shown && shown.status.submittedEpochMillis >= status.submittedEpochMillis ? shown : stored,
     );
   }
 }
@@ -188,20 +194,20 @@ export function followRenames(runs: CellRun[], cells: NotebookCell[]): CellRun[]
   });
 }
 
-export const keptResultsKey = (slug: string) => ['notebook-results', slug];
+export const storedResultsKey = (slug: string) => ['notebook-results', slug];
 
 /**
  * Shows the stored results of the latest manual or scheduled runs until a cell is run on this page. Returns
  * the errors of failed cells by name.
  */
-export function useKeptResults(
+export function useStoredResults(
   slug: string,
   lastRunTime: string | undefined,
   cells: NotebookCell[],
 ): Record<string, WeirError> {
   const client = useQueryClient();
   const { data } = useQuery({
-    queryKey: [...keptResultsKey(slug), lastRunTime],
+    queryKey: [...storedResultsKey(slug), lastRunTime],
     queryFn: async () => followRenames(await loadNotebookResults(slug), cells),
     placeholderData: (previous) => previous,
   });

@@ -2,7 +2,7 @@ import './surroundings.ts';
 import * as Y from 'yjs';
 import type { NotebookSpec } from '../../api/types.ts';
 import { NotebookDocument } from './document.ts';
-import { tidy } from './notebook.ts';
+import { normalize } from './notebook.ts';
 
 /** Binary data as the Java server passes it. */
 type Bytes = ArrayBuffer;
@@ -15,7 +15,7 @@ declare global {
 }
 
 /** Open documents by ID, cached because decoding a document for every edit is too slow. */
-const held = new Map<string, NotebookDocument>();
+const documents = new Map<string, NotebookDocument>();
 
 function apply({ doc }: NotebookDocument, updates: Bytes[]) {
   doc.transact(() => {
@@ -24,13 +24,13 @@ function apply({ doc }: NotebookDocument, updates: Bytes[]) {
 }
 
 function documentOf(updates: Bytes[]): NotebookDocument {
-  const made = new NotebookDocument(new Y.Doc());
-  apply(made, updates);
-  return made;
+  const document = new NotebookDocument(new Y.Doc());
+  apply(document, updates);
+  return document;
 }
 
 function get(id: string): NotebookDocument {
-  const document = held.get(id);
+  const document = documents.get(id);
   if (!document) throw new Error(`no document ${id}`);
   return document;
 }
@@ -38,19 +38,19 @@ function get(id: string): NotebookDocument {
 /** Runs `change` and returns the resulting Yjs update; null if nothing changed. */
 function write({ doc }: NotebookDocument, change: () => void): Uint8Array | null {
   const updates: Uint8Array[] = [];
-  const hear = (update: Uint8Array) => updates.push(update);
-  doc.on('update', hear);
+  const collect = (update: Uint8Array) => updates.push(update);
+  doc.on('update', collect);
   change();
-  doc.off('update', hear);
+  doc.off('update', collect);
   return updates.length > 0 ? Y.mergeUpdates(updates) : null;
 }
 
 const functions = {
   /** Creates a document from a spec and returns its state. */
   begin(spec: string): Uint8Array {
-    const made = documentOf([]);
-    made.write(JSON.parse(spec) as NotebookSpec);
-    return Y.encodeStateAsUpdate(made.doc);
+    const document = documentOf([]);
+    document.write(JSON.parse(spec) as NotebookSpec);
+    return Y.encodeStateAsUpdate(document.doc);
   },
 
   /** Throws if the bytes are not a valid Yjs update. */
@@ -59,7 +59,7 @@ const functions = {
   },
 
   hold(id: string, updates: Bytes[]) {
-    held.set(id, documentOf(updates));
+    documents.set(id, documentOf(updates));
   },
 
   add(id: string, updates: Bytes[]) {
@@ -67,7 +67,7 @@ const functions = {
   },
 
   forget(id: string) {
-    held.delete(id);
+    documents.delete(id);
   },
 
   /**
@@ -77,7 +77,7 @@ const functions = {
   read(id: string) {
     const document = get(id);
     const settling = document.isSettled() ? null : write(document, () => document.write(document.read()));
-    return { settling, spec: JSON.stringify(tidy(document.read())) };
+    return { settling, spec: JSON.stringify(normalize(document.read())) };
   },
 
   /** Returns the state of a cached document as one compact update. */
@@ -85,9 +85,9 @@ const functions = {
 
   /** Applies a spec that was saved outside the live session. Returns the update and the new state. */
   change(updates: Bytes[], spec: string) {
-    const made = documentOf(updates);
-    const edit = write(made, () => made.write(tidy(JSON.parse(spec) as NotebookSpec)));
-    return { edit, state: Y.encodeStateAsUpdate(made.doc) };
+    const document = documentOf(updates);
+    const edit = write(document, () => document.write(normalize(JSON.parse(spec) as NotebookSpec)));
+    return { edit, state: Y.encodeStateAsUpdate(document.doc) };
   },
 };
 

@@ -2,7 +2,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import { listNotebooks, loadCatalog, saveNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookSpec } from '../../api/types.ts';
 import { nameFrom } from '../builder/draft.ts';
-import { storeNew, warehouseName } from '../builder/save.ts';
+import { createUnique, warehouseName } from '../builder/save.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
 import { notebookKey } from './useDraft.ts';
 
@@ -10,14 +10,14 @@ import { notebookKey } from './useDraft.ts';
 const FILE_MB_MAX = 100;
 
 /** Creates a notebook under a name derived from its title, and returns its slug. */
-export async function saveNewNotebook(client: QueryClient, spec: NotebookSpec): Promise<string> {
+export async function createNotebook(client: QueryClient, spec: NotebookSpec): Promise<string> {
   const taken = (await listNotebooks()).map((notebook) => notebook.slug);
-  const answer = await storeNew(nameFrom(spec.title, 'notebook'), taken, (slug) =>
+  const response = await createUnique(nameFrom(spec.title, 'notebook'), taken, (slug) =>
     saveNotebook(slug, resourceOf(slug, spec), 0),
   );
-  client.setQueryData(notebookKey(answer.slug), answer);
+  client.setQueryData(notebookKey(response.slug), response);
   await client.invalidateQueries({ queryKey: ['notebooks'] });
-  return answer.slug;
+  return response.slug;
 }
 
 /** A notebook with one empty query. */
@@ -28,7 +28,7 @@ export const emptyNotebook = async (title: string): Promise<NotebookSpec> => ({
 });
 
 /** Imports a YAML or Jupyter file as a new notebook, and returns its slug. */
-export async function storeNotebookFile(client: QueryClient, file: File): Promise<string> {
+export async function importNotebook(client: QueryClient, file: File): Promise<string> {
   if (file.size > FILE_MB_MAX * 1e6) {
     throw new Error(
       `The file is larger than ${FILE_MB_MAX} MB. Clear its outputs in Jupyter and save it again.`,
@@ -38,11 +38,11 @@ export async function storeNotebookFile(client: QueryClient, file: File): Promis
   if (!/\.ipynb$/i.test(file.name)) {
     const { fromYaml } = await import('../builder/yaml.ts');
     const { spec } = fromYaml<Notebook>(text, 'Notebook');
-    return saveNewNotebook(client, spec);
+    return createNotebook(client, spec);
   }
   const { fromJupyter } = await import('./exchange.ts');
   const title = file.name.replace(/\.ipynb$/i, '').slice(0, 200);
   const { namespaces } = await loadCatalog();
   const tables = namespaces.find(({ name }) => name === 'default')?.tables.map(({ name }) => name);
-  return saveNewNotebook(client, { ...(await emptyNotebook(title)), ...fromJupyter(text, tables) });
+  return createNotebook(client, { ...(await emptyNotebook(title)), ...fromJupyter(text, tables) });
 }

@@ -1,32 +1,32 @@
 import { type QueryClient, useQueryClient } from '@tanstack/react-query';
 import { createContext, useEffect, useState, useSyncExternalStore } from 'react';
 import type { Session } from '../../api/types.ts';
-import { hearRun } from './background.ts';
+import { onRunProgress } from './background.ts';
 import { followCells } from './cellKeys.ts';
 import { commentsKey } from './comments.ts';
-import { Draft, type Surroundings, type Unsaved } from './draft.ts';
-import { keptResultsKey } from './results.ts';
+import { type DraftEnvironment, NotebookDraft, type Unsaved } from './draft.ts';
+import { storedResultsKey } from './results.ts';
 
 export const notebookKey = (slug: string) => ['notebook', slug];
 
 /** The draft that the cell editors are bound to. */
-export const OpenDraft = createContext<Draft | null>(null);
+export const OpenDraft = createContext<NotebookDraft | null>(null);
 
 /** Changes are stored per user, so that users who share a browser do not see each other's. */
-const keptKey = (person: string, slug: string) => `weir.notebook.${person}.${slug}`;
+const unsavedKey = (user: string, slug: string) => `weir.notebook.${user}.${slug}`;
 
-function readKept(key: string): Unsaved | null {
+function readUnsaved(key: string): Unsaved | null {
   try {
-    const kept = JSON.parse(localStorage.getItem(key) ?? 'null') as Unsaved | null;
-    return Array.isArray(kept?.spec?.cells) && Array.isArray(kept?.base?.cells) ? kept : null;
+    const unsaved = JSON.parse(localStorage.getItem(key) ?? 'null') as Unsaved | null;
+    return Array.isArray(unsaved?.spec?.cells) && Array.isArray(unsaved?.base?.cells) ? unsaved : null;
   } catch {
     return null;
   }
 }
 
-function writeKept(key: string, kept: Unsaved | null) {
+function writeUnsaved(key: string, unsaved: Unsaved | null) {
   try {
-    if (kept) localStorage.setItem(key, JSON.stringify(kept));
+    if (unsaved) localStorage.setItem(key, JSON.stringify(unsaved));
     else localStorage.removeItem(key);
     return true;
   } catch {
@@ -35,21 +35,21 @@ function writeKept(key: string, kept: Unsaved | null) {
   }
 }
 
-function surroundingsOf(client: QueryClient, slug: string, key: string): Surroundings {
+function environmentOf(client: QueryClient, slug: string, key: string): DraftEnvironment {
   return {
     connect: () => new WebSocket(`${window.location.origin.replace(/^http/, 'ws')}/api/v1/live`),
-    kept: () => readKept(key),
-    keep: (unsaved) => writeKept(key, unsaved),
-    identified: (ids) => followCells(client, slug, ids),
-    stored: () => {
+    loadUnsaved: () => readUnsaved(key),
+    storeUnsaved: (unsaved) => writeUnsaved(key, unsaved),
+    onCellIds: (ids) => followCells(client, slug, ids),
+    onStored: () => {
       for (const queryKey of [['notebooks'], ['home']]) {
         void client.invalidateQueries({ queryKey, refetchType: 'none' });
       }
     },
-    ran: (run) => hearRun(client, slug, run),
-    commented: () => void client.invalidateQueries({ queryKey: commentsKey(slug) }),
-    missed: () => {
-      for (const queryKey of [keptResultsKey(slug), commentsKey(slug)]) {
+    onRun: (run) => onRunProgress(client, slug, run),
+    onComment: () => void client.invalidateQueries({ queryKey: commentsKey(slug) }),
+    onReconnect: () => {
+      for (const queryKey of [storedResultsKey(slug), commentsKey(slug)]) {
         void client.invalidateQueries({ queryKey });
       }
     },
@@ -57,25 +57,30 @@ function surroundingsOf(client: QueryClient, slug: string, key: string): Surroun
 }
 
 /** Opens the collaborative editing session of a notebook, and returns it with its current state. */
-export function useDraft(slug: string, { principal, displayName }: Session) {
+export function useNotebookDraft(slug: string, { principal, displayName }: Session) {
   const client = useQueryClient();
   const [draft] = useState(
-    () => new Draft(slug, displayName || principal, surroundingsOf(client, slug, keptKey(principal, slug))),
+    () =>
+      new NotebookDraft(
+        slug,
+        displayName || principal,
+        environmentOf(client, slug, unsavedKey(principal, slug)),
+      ),
   );
   const view = useSyncExternalStore(draft.subscribe, draft.read);
   useEffect(() => {
     draft.open();
-    const ask = (event: BeforeUnloadEvent) => {
+    const confirmLeave = (event: BeforeUnloadEvent) => {
       if (!draft.isSaved()) event.preventDefault();
     };
     // Reconnect when the page is restored from the back/forward cache.
-    const comeBack = ({ persisted }: PageTransitionEvent) => persisted && draft.open();
-    window.addEventListener('beforeunload', ask);
+    const reopen = ({ persisted }: PageTransitionEvent) => persisted && draft.open();
+    window.addEventListener('beforeunload', confirmLeave);
     window.addEventListener('pagehide', draft.close);
-    window.addEventListener('pageshow', comeBack);
+    window.addEventListener('pageshow', reopen);
     return () => {
-      window.removeEventListener('pageshow', comeBack);
-      window.removeEventListener('beforeunload', ask);
+      window.removeEventListener('pageshow', reopen);
+      window.removeEventListener('beforeunload', confirmLeave);
       window.removeEventListener('pagehide', draft.close);
       draft.close();
     };

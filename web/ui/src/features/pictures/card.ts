@@ -4,16 +4,16 @@ import type { ChartSpec } from '../../api/types.ts';
 import { type Inline, parseMarkdown } from '../../ui/markdown.ts';
 import { polyline } from '../../ui/polyline.ts';
 import tokens from '../../ui/tokens.json';
-import { buildOption, isDrawn } from '../charts/build.ts';
+import { buildOption, usesECharts } from '../charts/build.ts';
 import { encoded, measureText, numberAt, type ResultData } from '../charts/data.ts';
-import { caption, courseOf, figure, thinned } from '../charts/figure.ts';
+import { caption, downsample, splitUnit, trendOf } from '../charts/figure.ts';
 import '../charts/engine.ts';
 import '../charts/mapEngine.ts';
 import '../charts/moreEngine.ts';
 import { pivotHeaders } from '../charts/pivot.ts';
 import { type ChartPlan, planChart } from '../charts/plan.ts';
 import { noticeLines, noticesHeight, noticesSvg } from './notices.ts';
-import { cut, text, textWidth, wrap } from './svg.ts';
+import { text, textWidth, truncate, wrap } from './svg.ts';
 import { columnsOf, columnsThatFit, HEAD_PX, ROW_PX, tableSvg } from './table.ts';
 
 use([SVGRenderer]);
@@ -26,7 +26,7 @@ const PADDING = 12;
 const LINE_PX = 18;
 
 /** The rows of a chart, or the error of its query. */
-export interface Answer extends ResultData {
+export interface ChartRows extends ResultData {
   error?: string;
 }
 
@@ -34,7 +34,7 @@ export interface Answer extends ResultData {
  * Strips browser-only markup from ECharts' SVG, and derives element IDs from `id` so that output is
  * reproducible.
  */
-const plain = (svg: string, id: string) =>
+const cleanSvg = (svg: string, id: string) =>
   svg
     .replace(/<style[^>]*>[\s\S]*?<\/style>/g, '')
     .replace(/ (class|ecmeta_\w+|pointer-events)="[^"]*"/g, '')
@@ -42,27 +42,27 @@ const plain = (svg: string, id: string) =>
     .replace(/<[^>]* stroke-width="0"[^>]*>/g, (tag) => tag.replace(/ stroke(-width)?="[^"]*"/g, ''))
     .replace(/zr\d+-/g, `${id}-`);
 
-function drawnSvg({ spec, data }: ChartPlan, width: number, height: number, id: string) {
+function echartsSvg({ spec, data }: ChartPlan, width: number, height: number, id: string) {
   const option = buildOption({ spec, data, tokens: LIGHT, dark: false, width, height });
   if (!option) return '';
-  const drawing = init(null, null, { renderer: 'svg', ssr: true, width, height });
+  const instance = init(null, null, { renderer: 'svg', ssr: true, width, height });
   try {
-    drawing.setOption(option);
-    return plain(drawing.renderToSVGString(), id);
+    instance.setOption(option);
+    return cleanSvg(instance.renderToSVGString(), id);
   } finally {
-    drawing.dispose();
+    instance.dispose();
   }
 }
 
-function figureSvg(plan: ChartPlan, width: number): string {
+function bigNumberSvg(plan: ChartPlan, width: number): string {
   const { spec, data } = plan;
   const [first = []] = data.rows;
   const at = encoded(spec, data).value;
   const value = numberAt(first, at);
   const { number, unit } =
-    value === null ? { number: measureText(spec, first, at), unit: '' } : figure(spec, value);
+    value === null ? { number: measureText(spec, first, at), unit: '' } : splitUnit(spec, value);
   const end = PADDING + textWidth(number, 24, true);
-  const line = thinned(courseOf(spec, data));
+  const line = downsample(trendOf(spec, data));
   const parts = [
     text(PADDING, 22, number, { size: 24, bold: true, fill: value === null ? LIGHT['text-3'] : LIGHT.text }),
   ];
@@ -108,8 +108,8 @@ function rowsSvg(spec: ChartSpec, data: ResultData, width: number, height: numbe
   return tableSvg(table.columns, [0, rows], width, LIGHT) + noticesSvg(table.lines, height, LIGHT);
 }
 
-const words = (parts: Inline[]): string =>
-  parts.map((part) => ('text' in part ? part.text : words(part.parts))).join('');
+const plainText = (parts: Inline[]): string =>
+  parts.map((part) => ('text' in part ? part.text : plainText(part.parts))).join('');
 
 export interface Line {
   content: string;
@@ -121,20 +121,20 @@ export interface Line {
 /** Lays out Markdown as lines, at `scale` times the card's font size. Scaled text gets paragraph spacing. */
 export function linesOf(source: string, width: number, scale = 1): Line[] {
   const lines: Line[] = [];
-  const add = (content: string, usual = 12, bold = false, indent = 0) => {
-    const size = usual * scale;
+  const add = (content: string, baseSize = 12, bold = false, indent = 0) => {
+    const size = baseSize * scale;
     for (const line of wrap(content, width - 2 * PADDING - indent, size, bold))
       lines.push({ content: line, size, bold, indent });
   };
   for (const block of parseMarkdown(source)) {
     if (scale > 1 && lines.length > 0 && !lines.at(-1)?.bold) add('');
-    if (block.kind === 'heading') add(words(block.parts), block.level === 1 ? 16 : 14, true);
+    if (block.kind === 'heading') add(plainText(block.parts), block.level === 1 ? 16 : 14, true);
     else if (block.kind === 'list')
       block.items.forEach((item, i) => {
-        add(`${block.ordered ? `${i + 1}.` : '•'} ${words(item)}`, 12, false, 8);
+        add(`${block.ordered ? `${i + 1}.` : '•'} ${plainText(item)}`, 12, false, 8);
       });
     else if (block.kind === 'code') add(block.text, 12, false, 8);
-    else if (block.kind !== 'rule') add(words(block.parts));
+    else if (block.kind !== 'rule') add(plainText(block.parts));
   }
   return lines;
 }
@@ -156,19 +156,23 @@ const noteSvg = (note: string, width: number, fill: string) =>
     .map((line, i) => text(PADDING, 16 + i * LINE_PX, line, { fill }))
     .join('');
 
-function bodySvg(spec: ChartSpec, answer: Answer, width: number, height: number, id: string): string {
-  if (answer.error) return noteSvg(answer.error, width, LIGHT.bad);
-  if (answer.rows.length === 0) return noteSvg('The query returned no rows.', width, LIGHT['text-3']);
-  if (spec.type === 'BigNumber') return figureSvg(planChart(spec, answer), width);
-  if (!isDrawn(spec.type)) return rowsSvg(spec, answer, width, height);
+function bodySvg(spec: ChartSpec, result: ChartRows, width: number, height: number, id: string): string {
+  if (result.error) return noteSvg(result.error, width, LIGHT.bad);
+  if (result.rows.length === 0) return noteSvg('The query returned no rows.', width, LIGHT['text-3']);
+  if (spec.type === 'BigNumber') return bigNumberSvg(planChart(spec, result), width);
+  if (!usesECharts(spec.type)) return rowsSvg(spec, result, width, height);
   try {
-    const plan = planChart(spec, answer, { width, height });
+    const plan = planChart(spec, result, { width, height });
     const lines = noticeLines(plan.notices, width);
-    const drawn = drawnSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id);
-    return drawn + noticesSvg(lines, height, LIGHT);
+    const chartSvg = echartsSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id);
+    return chartSvg + noticesSvg(lines, height, LIGHT);
   } catch {
-    const said = noteSvg('This chart could not be rendered. Its rows are shown instead.', width, LIGHT.warn);
-    return `${said}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, answer, width, height - 26)}</g>`;
+    const warning = noteSvg(
+      'This chart could not be rendered. Its rows are shown instead.',
+      width,
+      LIGHT.warn,
+    );
+    return `${warning}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, result, width, height - 26)}</g>`;
   }
 }
 
@@ -180,9 +184,9 @@ export function frame(spec: ChartSpec, width: number, height: number, body: stri
   // The subtitle of a long table holds its notice, which a long title must not push out.
   const reserved =
     spec.type === 'Table' && spec.subtitle ? Math.min(textWidth(spec.subtitle) + 9, width / 2) : 0;
-  const shown = cut(title, width - 2 * PADDING - reserved, size, !small);
+  const shown = truncate(title, width - 2 * PADDING - reserved, size, !small);
   const end = PADDING + textWidth(shown, size, !small) + 8;
-  const subtitle = small ? '' : cut(spec.subtitle ?? '', Math.max(0, width - PADDING - end), 12);
+  const subtitle = small ? '' : truncate(spec.subtitle ?? '', Math.max(0, width - PADDING - end), 12);
   return (
     `<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="6" fill="${LIGHT.surface}" stroke="${LIGHT['line-2']}"/>` +
     text(PADDING, 21, shown, { size, bold: !small, fill: small ? LIGHT['text-2'] : LIGHT.text }) +
@@ -192,7 +196,13 @@ export function frame(spec: ChartSpec, width: number, height: number, body: stri
 }
 
 /** Renders a chart card as an SVG fragment. `id` must be unique within the enclosing SVG. */
-export function cardSvg(spec: ChartSpec, answer: Answer, width: number, height: number, id: string): string {
+export function cardSvg(
+  spec: ChartSpec,
+  result: ChartRows,
+  width: number,
+  height: number,
+  id: string,
+): string {
   if (spec.type === 'Text') return textSvg(linesOf(spec.text ?? '', width));
   const top = spec.type === 'BigNumber' ? 30 : TITLE_PX;
   const room = { width: width - 2, height: height - top - 2 };
@@ -200,7 +210,7 @@ export function cardSvg(spec: ChartSpec, answer: Answer, width: number, height: 
     spec,
     width,
     height,
-    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, answer, room.width, room.height, id)}</svg>`,
+    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, result, room.width, room.height, id)}</svg>`,
   );
 }
 

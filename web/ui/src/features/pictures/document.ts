@@ -1,7 +1,7 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
-import { type Answer, rowsIn } from './card.ts';
-import { CONTENT, type Drawing, GAP, type Page, PICTURE_ROWS, pagesOf, ROW } from './pages.ts';
+import { type ChartRows, rowsIn } from './card.ts';
+import { CONTENT, GAP, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest, ROW } from './pages.ts';
 import { textWidth } from './svg.ts';
 import { columnsOf } from './table.ts';
 
@@ -18,14 +18,14 @@ const UNPLACED_PX = 200;
 
 interface Table {
   chart: ChartSpec;
-  answer: Answer;
+  result: ChartRows;
 }
 
 const count = (value: number) => value.toLocaleString('en-GB');
 
 /** Indexes of the table's columns in groups that fit `width`. Later groups repeat the first column. */
-function columnGroups({ chart, answer }: Table, width: number): number[][] {
-  const widths = columnsOf(chart, answer).map((column) => {
+function columnGroups({ chart, result }: Table, width: number): number[][] {
+  const widths = columnsOf(chart, result).map((column) => {
     const longest = column.cells.reduce((most, cell) => (cell.length > most.length ? cell : most), '');
     const content = Math.max(
       textWidth(column.title, 12, true),
@@ -49,13 +49,13 @@ function columnGroups({ chart, answer }: Table, width: number): number[][] {
 
 /** Splits a table that is wider than the page into several tables, so that no number is truncated. */
 function split(table: Table): Table[] {
-  const { chart, answer } = table;
+  const { chart, result } = table;
   const groups = columnGroups(table, CONTENT - 2);
   if (groups.length === 1) return [table];
-  const all = tableColumns(chart, answer, false);
+  const all = tableColumns(chart, result, false);
   return groups.map((group, i) => {
-    const places = group.flatMap((index) => all[index]?.at ?? []);
-    const columns = places.flatMap((at) => answer.columns[at] ?? []);
+    const indexes = group.flatMap((index) => all[index]?.at ?? []);
+    const columns = indexes.flatMap((at) => result.columns[at] ?? []);
     const names = columns.map(({ name }) => name.toLowerCase());
     const range = `${i === 0 ? 1 : (group[1] ?? 0) + 1}–${(group.at(-1) ?? 0) + 1} of ${all.length}`;
     return {
@@ -65,46 +65,46 @@ function split(table: Table): Table[] {
         title: `${chart.title ?? chart.name} (columns ${range})`,
         columns: chart.columns?.filter(({ name }) => names.includes(name.toLowerCase())),
       },
-      answer: { ...answer, columns, rows: answer.rows.map((row) => places.map((at) => row[at])) },
+      answer: { ...result, columns, rows: result.rows.map((row) => indexes.map((at) => row[at])) },
     };
   });
 }
 
-function tableOf(chart: ChartSpec, { answers }: Drawing): Table | null {
-  const answer = answers[chart.name];
-  return chart.type === 'Table' && answer && answer.rows.length > 0 ? { chart, answer } : null;
+function tableOf(chart: ChartSpec, { answers }: RenderRequest): Table | null {
+  const result = answers[chart.name];
+  return chart.type === 'Table' && result && result.rows.length > 0 ? { chart, result } : null;
 }
 
-function withSplitTables(drawing: Drawing): Drawing {
-  const answers = { ...drawing.answers };
-  const charts = drawing.spec.charts.flatMap((chart) => {
-    const table = tableOf(chart, drawing);
+function withSplitTables(request: RenderRequest): RenderRequest {
+  const answers = { ...request.answers };
+  const charts = request.spec.charts.flatMap((chart) => {
+    const table = tableOf(chart, request);
     const parts = table ? split(table) : [];
-    for (const part of parts) answers[part.chart.name] = part.answer;
+    for (const part of parts) answers[part.chart.name] = part.result;
     return table ? parts.map((part) => part.chart) : [chart];
   });
-  return { ...drawing, answers, spec: { ...drawing.spec, charts } };
+  return { ...request, answers, spec: { ...request.spec, charts } };
 }
 
-const rowsWithinLimit = ({ chart, answer }: Table) => Math.min(answer.rows.length, chart.limit ?? Infinity);
+const rowsWithinLimit = ({ chart, result }: Table) => Math.min(result.rows.length, chart.limit ?? Infinity);
 
 /** Whether the card of a dashboard may be too small for the table. */
-function overflows(table: Table, { spec }: Drawing): boolean {
+function overflows(table: Table, { spec }: RenderRequest): boolean {
   const item = spec.layout?.find(({ chart }) => chart === table.chart.name);
-  const room = rowsIn(item ? item.h * ROW - GAP : UNPLACED_PX) - (table.answer.truncated ? NOTICE_ROWS : 0);
+  const room = rowsIn(item ? item.h * ROW - GAP : UNPLACED_PX) - (table.result.truncated ? NOTICE_ROWS : 0);
   const width = ((item?.w ?? 6) * (CONTENT + GAP)) / 12 - GAP;
   return rowsWithinLimit(table) > room || columnGroups(table, width).length > 1;
 }
 
 /** Returns an appendix with the tables that overflow their cards; null if there are none. */
-function appendixOf(drawing: Drawing): Drawing | null {
-  const answers: Drawing['answers'] = {};
-  const charts = drawing.spec.charts.filter((chart) => {
-    const table = tableOf(chart, drawing);
-    if (!table || !overflows(table, drawing)) return false;
-    const { rows, truncated, totalRows } = table.answer;
+function appendixOf(request: RenderRequest): RenderRequest | null {
+  const answers: RenderRequest['answers'] = {};
+  const charts = request.spec.charts.filter((chart) => {
+    const table = tableOf(chart, request);
+    if (!table || !overflows(table, request)) return false;
+    const { rows, truncated, totalRows } = table.result;
     answers[chart.name] = {
-      ...table.answer,
+      ...table.result,
       rows: rows.slice(0, APPENDIX_ROWS),
       truncated: truncated || rows.length > APPENDIX_ROWS,
       totalRows: truncated ? totalRows : rows.length,
@@ -112,32 +112,32 @@ function appendixOf(drawing: Drawing): Drawing | null {
     return true;
   });
   if (charts.length === 0) return null;
-  return { ...drawing, title: `${drawing.title}: tables`, flow: true, answers, spec: { charts, layout: [] } };
+  return { ...request, title: `${request.title}: tables`, flow: true, answers, spec: { charts, layout: [] } };
 }
 
 /** Returns a notice for the report's message if the document omits rows of the chart. */
-function omission(chart: ChartSpec, drawing: Drawing): string[] {
-  const { flow, paged, answers } = drawing;
-  const answer = answers[chart.name];
-  if (!answer) return [];
+function omission(chart: ChartSpec, request: RenderRequest): string[] {
+  const { flow, paged, answers } = request;
+  const result = answers[chart.name];
+  if (!result) return [];
   const name = chart.title ?? chart.name;
-  const total = answer.truncated ? answer.totalRows : answer.rows.length;
-  const of = total == null ? `more than ${count(answer.rows.length)}` : count(total);
-  const table = tableOf(chart, drawing);
-  if (table && !flow && !paged && overflows(table, drawing))
+  const total = result.truncated ? result.totalRows : result.rows.length;
+  const of = total == null ? `more than ${count(result.rows.length)}` : count(total);
+  const table = tableOf(chart, request);
+  if (table && !flow && !paged && overflows(table, request))
     return [`${name}: of ${of} rows, the image has only the rows and columns that fit.`];
-  const room = paged ? (flow ? Infinity : APPENDIX_ROWS) : PICTURE_ROWS;
-  const shown = table ? Math.min(rowsWithinLimit(table), room) : answer.rows.length;
+  const room = paged ? (flow ? Infinity : APPENDIX_ROWS) : IMAGE_ROWS_MAX;
+  const shown = table ? Math.min(rowsWithinLimit(table), room) : result.rows.length;
   return shown === total ? [] : [`${name}: first ${count(shown)} of ${of} rows.`];
 }
 
 /** The pages of a report. Wide tables are split, and a dashboard's long tables continue on further pages. */
-export function documentOf(drawing: Drawing): (Page & { notices: string[] })[] {
-  const appendix = drawing.paged && !drawing.flow ? appendixOf(drawing) : null;
+export function documentOf(request: RenderRequest): (Page & { notices: string[] })[] {
+  const appendix = request.paged && !request.flow ? appendixOf(request) : null;
   const pages = [
-    ...pagesOf(drawing.flow ? withSplitTables(drawing) : drawing),
+    ...pagesOf(request.flow ? withSplitTables(request) : request),
     ...(appendix ? pagesOf(withSplitTables(appendix)) : []),
   ];
-  const notices = drawing.spec.charts.flatMap((chart) => omission(chart, drawing));
+  const notices = request.spec.charts.flatMap((chart) => omission(chart, request));
   return pages.map((page, i) => ({ ...page, notices: i === 0 ? notices : [] }));
 }

@@ -44,10 +44,10 @@ function rounded(value: number, keep: (point: number) => number): { digits: stri
   const point = Number(exponent) + 1;
   const count = keep(point);
   if (count >= digits.length) return { digits, point };
-  const kept = digits.slice(0, Math.max(0, count));
-  if (count < 0 || digits.charAt(count) < '5') return { digits: kept, point };
-  const up = String(BigInt(kept || '0') + 1n).padStart(kept.length, '0');
-  return { digits: up, point: point + up.length - kept.length };
+  const retained = digits.slice(0, Math.max(0, count));
+  if (count < 0 || digits.charAt(count) < '5') return { digits: retained, point };
+  const up = String(BigInt(retained || '0') + 1n).padStart(retained.length, '0');
+  return { digits: up, point: point + up.length - retained.length };
 }
 
 /** A polyfill of `Intl.NumberFormat`. @internal */
@@ -60,10 +60,10 @@ export class PlainNumberFormat {
 
   format(value: number): string {
     const { style, currency = '', maximumSignificantDigits: significant } = this.options;
-    const usual = style === 'currency' ? decimalsOf(currency) : 3;
+    const defaults = style === 'currency' ? decimalsOf(currency) : 3;
     const least = this.options.minimumFractionDigits;
-    const most = this.options.maximumFractionDigits ?? Math.max(least ?? 0, usual);
-    const fill = significant ? 0 : (least ?? (style === 'currency' ? Math.min(usual, most) : 0));
+    const most = this.options.maximumFractionDigits ?? Math.max(least ?? 0, defaults);
+    const fill = significant ? 0 : (least ?? (style === 'currency' ? Math.min(defaults, most) : 0));
     const sign = value < 0 || Object.is(value, -0) ? '-' : '';
     const text = Number.isNaN(value)
       ? 'NaN'
@@ -118,8 +118,8 @@ const parts = (text: string): string[] => text.match(/\d+|\D+/g) ?? [];
 
 /** A polyfill of numeric `Intl.Collator`: `9 to 12` sorts before `10 to 12`. @internal */
 export class PlainCollator {
-  readonly compare = (one: string, other: string): number => {
-    const [a, b] = [parts(one), parts(other)];
+  readonly compare = (item: string, other: string): number => {
+    const [a, b] = [parts(item), parts(other)];
     for (let i = 0; i < Math.min(a.length, b.length); i++) {
       const [x = '', y = ''] = [a[i], b[i]];
       const order = Number(x) - Number(y) || (x < y ? -1 : Number(x > y));
@@ -137,8 +137,8 @@ if (!('Intl' in globalThis)) {
       Collator: PlainCollator,
     },
   });
-  const usual = new PlainNumberFormat();
+  const defaults = new PlainNumberFormat();
   Number.prototype.toLocaleString = function (this: number) {
-    return usual.format(this.valueOf());
+    return defaults.format(this.valueOf());
   };
 }

@@ -2,7 +2,7 @@ import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { planChart } from '../charts/plan.ts';
 import { layoutOn } from '../dashboards/layout.ts';
 import {
-  type Answer,
+  type ChartRows,
   cardSvg,
   heightOf,
   LIGHT,
@@ -13,7 +13,7 @@ import {
   textHeight,
   textSvg,
 } from './card.ts';
-import { cut, text } from './svg.ts';
+import { text, truncate } from './svg.ts';
 import { columnsOf } from './table.ts';
 
 /** A4 landscape, at a width that matches a dashboard on a typical screen. */
@@ -29,18 +29,18 @@ export const ROW = 20;
 export const GAP = 12;
 
 const CHART_PX = 328;
-const FIGURE_PX = 88;
+const BIG_NUMBER_PX = 88;
 /** Text between charts uses a larger font and a limited line length, for readability. */
 const READING_PX = 840;
 const READING_SCALE = 1.25;
 /** The fewest rows of a continued table that may end a page. */
 const ROWS_MIN = 3;
 /** The most rows of a table in a single, unpaged image. */
-export const PICTURE_ROWS = 50;
-const NOTHING: Answer = { columns: [], rows: [] };
+export const IMAGE_ROWS_MAX = 50;
+const NO_ROWS: ChartRows = { columns: [], rows: [] };
 
 /** The content and layout of a report, as the Java server sends it. */
-export interface Drawing {
+export interface RenderRequest {
   title: string;
   /** The line below the title: the active filters and the time of the data. */
   note: string;
@@ -48,7 +48,7 @@ export interface Drawing {
   /** Whether to stack the charts at their natural heights instead of using the dashboard layout. */
   flow: boolean;
   /** Query results by chart name. */
-  answers: Record<string, Answer>;
+  answers: Record<string, ChartRows>;
   /** Whether to render fixed-size pages instead of a single image. */
   paged: boolean;
 }
@@ -59,7 +59,7 @@ export interface Page {
   svg: string;
 }
 
-interface Piece {
+interface Block {
   x: number;
   y: number;
   h: number;
@@ -67,21 +67,21 @@ interface Piece {
 }
 
 /** Renders the charts of a tab at their dashboard positions. */
-function placed({ spec, answers }: Drawing, tab: string): Piece[] {
+function gridBlocks({ spec, answers }: RenderRequest, tab: string): Block[] {
   const column = (CONTENT + GAP) / 12;
   return layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
-    const chart = spec.charts.find((one) => one.name === item.chart);
+    const chart = spec.charts.find((other) => other.name === item.chart);
     if (!chart) return [];
     const h = Math.min(item.h * ROW - GAP, ROOM - HEADING);
     const w = Math.round(item.w * column - GAP);
-    const svg = cardSvg(chart, answers[chart.name] ?? NOTHING, w, h, `${tab}c${i}`);
+    const svg = cardSvg(chart, answers[chart.name] ?? NO_ROWS, w, h, `${tab}c${i}`);
     return [{ x: Math.round(item.x * column), y: item.y * ROW, h, svg }];
   });
 }
 
 /** Stacks blocks vertically and tracks the space that is left on the current page. */
 class Column {
-  readonly pieces: Piece[] = [];
+  readonly blocks: Block[] = [];
   private y = 0;
   private page = 0;
   private height = ROOM - HEADING;
@@ -97,25 +97,25 @@ class Column {
       this.page = this.y;
       this.height = ROOM;
     }
-    this.pieces.push({ x: 0, y: this.y, h, svg });
+    this.blocks.push({ x: 0, y: this.y, h, svg });
     this.y += h + GAP;
   }
 }
 
 /** Stacks the charts vertically. Text and tables continue over as many pages as they need. */
-function flowing({ title, spec, answers, paged }: Drawing): Piece[] {
+function flowBlocks({ title, spec, answers, paged }: RenderRequest): Block[] {
   const column = new Column(paged);
   spec.charts.forEach((chart, i) => {
-    const answer = answers[chart.name] ?? NOTHING;
-    const empty = answer.error || answer.rows.length === 0;
+    const result = answers[chart.name] ?? NO_ROWS;
+    const empty = result.error || result.rows.length === 0;
     if (chart.type === 'Text') addText(chart, i === 0 ? title : '', column);
-    else if (chart.type === 'Table' && !empty) addTable(chart, answer, paged, column);
+    else if (chart.type === 'Table' && !empty) addTable(chart, result, paged, column);
     else {
-      const h = chart.type === 'BigNumber' || empty ? FIGURE_PX : CHART_PX;
-      column.add(h, cardSvg(chart, answer, CONTENT, h, `c${i}`));
+      const h = chart.type === 'BigNumber' || empty ? BIG_NUMBER_PX : CHART_PX;
+      column.add(h, cardSvg(chart, result, CONTENT, h, `c${i}`));
     }
   });
-  return column.pieces;
+  return column.blocks;
 }
 
 /** Adds a text block. A leading heading that equals the page title `above` is omitted. */
@@ -133,8 +133,8 @@ function addText(chart: ChartSpec, above: string, column: Column) {
   }
 }
 
-function addTable(chart: ChartSpec, answer: Answer, paged: boolean, column: Column) {
-  const { data, notices } = planChart(chart, answer, paged ? {} : { rowsMax: PICTURE_ROWS });
+function addTable(chart: ChartSpec, result: ChartRows, paged: boolean, column: Column) {
+  const { data, notices } = planChart(chart, result, paged ? {} : { rowsMax: IMAGE_ROWS_MAX });
   const columns = columnsOf(chart, data);
   const all = data.rows.length;
   const more = [...notices, chart.subtitle ?? ''].join(' ').trim();
@@ -149,24 +149,24 @@ function addTable(chart: ChartSpec, answer: Answer, paged: boolean, column: Colu
 }
 
 /** Splits blocks into pages. A block that does not fit starts a new page. */
-function broken(pieces: Piece[], paged: boolean): Piece[][] {
-  const pages: Piece[][] = [[]];
+function paginate(blocks: Block[], paged: boolean): Block[][] {
+  const pages: Block[][] = [[]];
   let start = 0;
   let height = ROOM - HEADING;
-  for (const piece of pieces) {
-    if (paged && piece.y + piece.h - start > height && piece.y > start) {
+  for (const block of blocks) {
+    if (paged && block.y + block.h - start > height && block.y > start) {
       pages.push([]);
-      start = piece.y;
+      start = block.y;
       height = ROOM;
     }
-    pages.at(-1)?.push({ ...piece, y: piece.y - start });
+    pages.at(-1)?.push({ ...block, y: block.y - start });
   }
   return pages;
 }
 
-function pageSvg(pieces: Piece[], heading: string, foot: string, height: number): Page {
+function pageSvg(blocks: Block[], heading: string, foot: string, height: number): Page {
   const top = MARGIN + (heading ? HEADING : 0);
-  const body = pieces.map((p) => `<g transform="translate(${MARGIN + p.x} ${top + p.y})">${p.svg}</g>`);
+  const body = blocks.map((p) => `<g transform="translate(${MARGIN + p.x} ${top + p.y})">${p.svg}</g>`);
   return {
     width: WIDTH,
     height,
@@ -177,20 +177,23 @@ function pageSvg(pieces: Piece[], heading: string, foot: string, height: number)
 }
 
 /** Renders a report as pages, or as a single image. */
-export function pagesOf(drawing: Drawing): Page[] {
-  const { title, note, spec, flow, paged } = drawing;
+export function pagesOf(request: RenderRequest): Page[] {
+  const { title, note, spec, flow, paged } = request;
   const tabs = flow || !spec.tabs?.length ? [{ name: '', title: '' }] : spec.tabs;
   const parts = tabs.flatMap((tab) => {
     const heading = tab.title ? `${title}: ${tab.title}` : title;
-    const pieces = flow ? flowing(drawing) : placed(drawing, tab.name);
-    return broken(pieces, paged).map((page, i) => ({ page, heading: i === 0 ? heading : '' }));
+    const blocks = flow ? flowBlocks(request) : gridBlocks(request, tab.name);
+    return paginate(blocks, paged).map((page, i) => ({ page, heading: i === 0 ? heading : '' }));
   });
   return parts.map(({ page, heading }, i) => {
-    const end = Math.max(0, ...page.map((piece) => piece.y + piece.h));
+    const end = Math.max(0, ...page.map((block) => block.y + block.h));
     const head =
       heading &&
-      text(MARGIN, MARGIN + 18, cut(heading, CONTENT, 20, true), { size: 20, bold: true, fill: LIGHT.text }) +
-        text(MARGIN, MARGIN + 37, cut(note, CONTENT), { fill: LIGHT['text-3'] });
+      text(MARGIN, MARGIN + 18, truncate(heading, CONTENT, 20, true), {
+        size: 20,
+        bold: true,
+        fill: LIGHT.text,
+      }) + text(MARGIN, MARGIN + 37, truncate(note, CONTENT), { fill: LIGHT['text-3'] });
     const foot =
       paged && parts.length > 1
         ? text(WIDTH - MARGIN, HEIGHT - 8, `${i + 1} / ${parts.length}`, {

@@ -45,7 +45,7 @@ export const round = (value: number) => Math.round(value * 100) / 100;
 export const textWidth = (content: string, size = DEFAULT_SIZE, bold = false) => widthOf(content, size, bold);
 
 /** Truncates a string with an ellipsis to fit `width`. */
-export function cut(content: string, width: number, size = DEFAULT_SIZE, bold = false): string {
+export function truncate(content: string, width: number, size = DEFAULT_SIZE, bold = false): string {
   if (widthOf(content, size, bold) <= width) return content;
   let low = 0;
   let high = Math.min(content.length, Math.ceil(width));
@@ -69,7 +69,7 @@ export function wrap(content: string, width: number, size = DEFAULT_SIZE, bold =
         line = word;
       } else line = longer;
     }
-    lines.push(cut(line, width, size, bold));
+    lines.push(truncate(line, width, size, bold));
   }
   return lines;
 }

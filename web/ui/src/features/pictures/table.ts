@@ -4,7 +4,7 @@ import type { Tokens } from '../../ui/theme.ts';
 import type { ResultData } from '../charts/data.ts';
 import { pivot } from '../charts/pivot.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
-import { cut, round, text, textWidth } from './svg.ts';
+import { round, text, textWidth, truncate } from './svg.ts';
 
 export const HEAD_PX = 28;
 export const ROW_PX = 24;
@@ -72,13 +72,13 @@ const narrowest = (column: Column) => Math.min(preferred(column), column.right ?
 
 /** Returns the column widths. If space is short, string columns shrink before numeric columns. */
 function widths(columns: Column[], width: number): number[] {
-  const sum = (sizes: number[]) => sizes.reduce((all, one) => all + one, 0);
+  const sum = (sizes: number[]) => sizes.reduce((all, item) => all + item, 0);
   const wanted = columns.map(preferred);
-  if (sum(wanted) <= width) return wanted.map((one) => one * Math.min(width / sum(wanted), STRETCH_MAX));
+  if (sum(wanted) <= width) return wanted.map((item) => item * Math.min(width / sum(wanted), STRETCH_MAX));
   const least = columns.map(narrowest);
-  if (sum(least) >= width) return least.map((one) => (one * width) / sum(least));
+  if (sum(least) >= width) return least.map((item) => (item * width) / sum(least));
   const share = (width - sum(least)) / (sum(wanted) - sum(least));
-  return least.map((one, i) => one + ((wanted[i] ?? one) - one) * share);
+  return least.map((item, i) => item + ((wanted[i] ?? item) - item) * share);
 }
 
 /**
@@ -109,7 +109,7 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
     );
     const put = (y: number, content: string, bold: boolean, free = room) => {
       const fill = bold ? t['text-2'] : content === 'null' ? t['text-3'] : t.text;
-      parts.push(text(at, y, cut(content, free, 12, bold), { bold, fill, end: column.right }));
+      parts.push(text(at, y, truncate(content, free, 12, bold), { bold, fill, end: column.right }));
     };
     put(18, column.title, true);
     for (let row = from; row < to; row++) {

@@ -1,6 +1,6 @@
 import type { QueryStatus } from '../../api/types.ts';
 
-const WORDS: Record<QueryStatus['state'], string> = {
+const LABELS: Record<QueryStatus['state'], string> = {
   QUEUED: 'queued',
   PLANNING: 'planning',
   RUNNING: 'running',
@@ -19,5 +19,5 @@ const TONES: Record<QueryStatus['state'], string> = {
 
 /** Shows the state of a query as a colored tag. */
 export function StateTag({ query }: { query: QueryStatus }) {
-  return <span className={`tag ${TONES[query.state]}`}>{WORDS[query.state]}</span>;
+  return <span className={`tag ${TONES[query.state]}`}>{LABELS[query.state]}</span>;
 }

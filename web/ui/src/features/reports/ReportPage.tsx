@@ -22,12 +22,12 @@ export function ReportPage({ slug }: { slug: string }) {
   useEffect(() => {
     document.title = `${title} · Weir`;
   }, [title]);
-  const told = { onSettled: () => client.invalidateQueries({ queryKey: ['report', slug] }) };
-  const run = useMutation({ mutationFn: () => runReport(slug), ...told });
+  const reloadOnSettled = { onSettled: () => client.invalidateQueries({ queryKey: ['report', slug] }) };
+  const run = useMutation({ mutationFn: () => runReport(slug), ...reloadOnSettled });
   const pause = useMutation({
     mutationFn: ({ resource, version }: { resource: Report; version: number }) =>
       saveReport(slug, { ...resource, spec: { ...resource.spec, suspend: !resource.spec.suspend } }, version),
-    ...told,
+    ...reloadOnSettled,
   });
   const data = report.data;
   const paused = data?.resource.spec.suspend ?? false;
@@ -85,15 +85,15 @@ export function ReportPage({ slug }: { slug: string }) {
                 </tr>
               </thead>
               <tbody>
-                {data.runs.map((one) => (
-                  <tr key={one.job}>
-                    <td className="tn">{dateTime(one.startedEpochMillis)}</td>
+                {data.runs.map((item) => (
+                  <tr key={item.job}>
+                    <td className="tn">{dateTime(item.startedEpochMillis)}</td>
                     <td>
-                      <RunState run={one} />
+                      <RunState run={item} />
                     </td>
-                    <td className="r">{one.sent}</td>
-                    <td className="r">{duration(one.endedEpochMillis - one.startedEpochMillis)}</td>
-                    <td>{one.message}</td>
+                    <td className="r">{item.sent}</td>
+                    <td className="r">{duration(item.endedEpochMillis - item.startedEpochMillis)}</td>
+                    <td>{item.message}</td>
                   </tr>
                 ))}
               </tbody>

@@ -8,12 +8,12 @@ import { dateTime, zone } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 
 const TONES: Record<ReportRun['state'], string> = { SENT: 'ok', QUIET: '', FAILED: 'bad' };
-const WORDS: Record<ReportRun['state'], string> = { SENT: 'sent', QUIET: 'skipped', FAILED: 'failed' };
+const LABELS: Record<ReportRun['state'], string> = { SENT: 'sent', QUIET: 'skipped', FAILED: 'failed' };
 
 /** Shows the outcome of a report run as a colored tag. */
 export const RunState = ({ run }: { run: ReportRun }) => (
   <span className={`tag ${TONES[run.state]}`} title={run.message}>
-    {WORDS[run.state]}
+    {LABELS[run.state]}
   </span>
 );
 

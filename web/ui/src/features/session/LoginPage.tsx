@@ -16,7 +16,7 @@ export function LoginPage() {
   const [error, setError] = useState<unknown>(null);
   const started = useRef(false);
 
-  const enter = useCallback(
+  const signInWith = useCallback(
     async (secret: string) => {
       setBusy(true);
       setError(null);
@@ -38,13 +38,13 @@ export function LoginPage() {
     started.current = true;
     // Remove the token from the address bar and the history first.
     window.history.replaceState(null, '', window.location.pathname + window.location.search);
-    void enter(linked);
-  }, [enter]);
+    void signInWith(linked);
+  }, [signInWith]);
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const secret = tokenOf(token.slice(token.indexOf('#') + 1)) ?? token.trim();
-    if (secret) void enter(secret);
+    if (secret) void signInWith(secret);
   };
 
   return (

@@ -20,13 +20,13 @@ describe('links', () => {
 });
 
 describe('LoginPage', () => {
-  const asked = vi.fn();
+  const requested = vi.fn();
 
   beforeEach(() => {
-    asked.mockReset();
+    requested.mockReset();
     vi.stubGlobal('fetch', async (_url: string, init: RequestInit) => {
       const { token } = JSON.parse(String(init.body)) as { token: string };
-      asked(token);
+      requested(token);
       if (token === 'good') return new Response('{"displayName":"admin"}');
       return new Response(
         '{"error":{"code":"UNAUTHENTICATED","message":"The token is not valid.","hint":"Ask again."}}',
@@ -47,7 +47,7 @@ describe('LoginPage', () => {
     window.history.replaceState(null, '', '/login?next=%2Fsql#token=good');
     show();
     await waitFor(() => expect(window.location.pathname).toBe('/sql'));
-    expect(asked).toHaveBeenCalledWith('good');
+    expect(requested).toHaveBeenCalledWith('good');
     expect(window.location.href).not.toContain('good');
   });
 

@@ -6,28 +6,28 @@ import { useRoles } from './roles.ts';
 import './sharing.css';
 
 interface RoleGrantsProps<T> {
-  what: 'dashboard' | 'notebook';
+  kind: 'dashboard' | 'notebook';
   owner: string;
   grants: ContentGrant[];
   /** Whether the grants are read-only. */
-  fixed: boolean;
+  readOnly: boolean;
   save: (grants: ContentGrant[]) => Promise<T>;
-  onSaved: (answer: T) => unknown;
+  onSaved: (response: T) => unknown;
 }
 
 /** Edits which roles can view or edit a dashboard or notebook. */
-export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved }: RoleGrantsProps<T>) {
+export function RoleGrants<T>({ kind, owner, grants, readOnly, save: store, onSaved }: RoleGrantsProps<T>) {
   const roles = useRoles();
   const save = useMutation({ mutationFn: store, onSuccess: onSaved });
-  const free = roles.filter((role) => !grants.some((grant) => grant.role === role));
-  const disabled = fixed || save.isPending;
+  const available = roles.filter((role) => !grants.some((grant) => grant.role === role));
+  const disabled = readOnly || save.isPending;
   return (
     <section aria-label="Roles">
       <h3>Roles</h3>
       <p className="t2">
         {grants.length === 0
-          ? `All users can view this ${what}. Its owner (${owner}) and administrators can edit it.`
-          : `Only these roles, the owner (${owner}) and administrators can view this ${what}.`}{' '}
+          ? `All users can view this ${kind}. Its owner (${owner}) and administrators can edit it.`
+          : `Only these roles, the owner (${owner}) and administrators can view this ${kind}.`}{' '}
         Each user sees only the rows that they are allowed to read.
       </p>
       <ul className="grants">
@@ -41,7 +41,7 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
               value={grant.privileges.includes('Update') ? 'Update' : 'Select'}
               onChange={(event) => {
                 const privileges = [event.target.value] as ContentGrant['privileges'];
-                save.mutate(grants.map((one) => (one === grant ? { ...one, privileges } : one)));
+                save.mutate(grants.map((item) => (item === grant ? { ...item, privileges } : item)));
               }}
             >
               <option value="Select">can view</option>
@@ -53,20 +53,20 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
               aria-label={`Remove ${grant.role}`}
               title="Remove"
               disabled={disabled}
-              onClick={() => save.mutate(grants.filter((one) => one !== grant))}
+              onClick={() => save.mutate(grants.filter((item) => item !== grant))}
             >
               <X size={14} aria-hidden="true" />
             </button>
           </li>
         ))}
       </ul>
-      {fixed ? (
+      {readOnly ? (
         <p className="t2">
-          Only the owner and administrators can change sharing. For a {what} that is managed by a file or Git,
+          Only the owner and administrators can change sharing. For a {kind} that is managed by a file or Git,
           set <code>grants</code>.
         </p>
       ) : (
-        free.length > 0 && (
+        available.length > 0 && (
           <select
             className="field"
             aria-label="Add a role"
@@ -77,13 +77,13 @@ export function RoleGrants<T>({ what, owner, grants, fixed, save: store, onSaved
             }
           >
             <option value="">Add a role…</option>
-            {free.map((role) => (
+            {available.map((role) => (
               <option key={role}>{role}</option>
             ))}
           </select>
         )
       )}
-      {!fixed && roles.length === 0 && (
+      {!readOnly && roles.length === 0 && (
         <p className="t2">No roles are available. Ask an administrator to create one.</p>
       )}
       {save.error && <ErrorNote error={save.error} />}

@@ -11,7 +11,7 @@ export function useRoles(): string[] {
 }
 
 /** Whether the current user can change sharing, which requires being the owner or an administrator. */
-export function useOwns(owner: string): boolean {
+export function useCanShare(owner: string): boolean {
   const session = useSession();
   return session.data?.admin === true || session.data?.principal === owner;
 }

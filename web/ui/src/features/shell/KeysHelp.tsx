@@ -2,10 +2,10 @@ import { useState } from 'react';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { activeHotkeys, setSingleKeys, singleKeysOn } from '../../ui/hotkeys.ts';
 
-const written = (keys: string) => keys.replace('mod+k', 'Ctrl+K').replace('ctrl+', 'Ctrl+').split(/[ +]/);
+const keyCaps = (keys: string) => keys.replace('mod+k', 'Ctrl+K').replace('ctrl+', 'Ctrl+').split(/[ +]/);
 
 /** Lists the keyboard shortcuts of the current page. */
-export function KeysHelp({ onClose }: { onClose: () => void }) {
+export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   const [keys] = useState(activeHotkeys);
   const [singles, setSingles] = useState(singleKeysOn);
   return (
@@ -18,10 +18,10 @@ export function KeysHelp({ onClose }: { onClose: () => void }) {
       </div>
       <dl>
         {keys.map((key) => (
-          <div key={key.keys + key.does}>
-            <dt>{key.does}</dt>
+          <div key={key.keys + key.description}>
+            <dt>{key.description}</dt>
             <dd>
-              {written(key.keys).map((part) => (
+              {keyCaps(key.keys).map((part) => (
                 <kbd key={part}>{part === ' ' ? 'Space' : part}</kbd>
               ))}
             </dd>

@@ -17,7 +17,7 @@ import {
   Terminal,
 } from '../../ui/icons.ts';
 import { chooseTheme, useTheme } from '../../ui/theme.ts';
-import { objectPath, PLACES } from './places.ts';
+import { objectPath, SECTIONS } from './places.ts';
 
 interface Entry {
   id: string;
@@ -45,12 +45,12 @@ const QUERIES_SHOWN = 4;
 function useCommands(navigate: (path: string) => void, onKeys: () => void): Entry[] {
   const theme = useTheme();
   return [
-    ...PLACES.map((place) => ({
-      id: place.path,
-      title: `Go to ${place.title}`,
-      icon: place.icon,
-      keys: `g ${place.letter}`,
-      run: () => navigate(place.path),
+    ...SECTIONS.map((section) => ({
+      id: section.path,
+      title: `Go to ${section.title}`,
+      icon: section.icon,
+      keys: `g ${section.letter}`,
+      run: () => navigate(section.path),
     })),
     { id: 'new', title: 'New query', icon: Plus, run: () => navigate('/sql/new') },
     {
@@ -92,20 +92,24 @@ const hitEntry = (hit: SearchHit, navigate: (path: string) => void): Entry => ({
 });
 
 /** The command palette, which searches content, columns and commands. */
-export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () => void }) {
+export function CommandPalette({ onClose, onKeys }: { onClose: () => void; onKeys: () => void }) {
   const [, navigate] = useLocation();
   const [text, setText] = useState('');
   const [at, setAt] = useState(0);
-  const asked = useDeferredValue(text.trim());
+  const searchText = useDeferredValue(text.trim());
   const hits = useQuery({
-    queryKey: ['search', asked],
-    queryFn: ({ signal }) => search(asked, signal),
-    enabled: asked !== '',
+    queryKey: ['search', searchText],
+    queryFn: ({ signal }) => search(searchText, signal),
+    enabled: searchText !== '',
     placeholderData: keepPreviousData,
   });
-  const saved = useQuery({ queryKey: ['saved-queries'], queryFn: listSavedQueries, enabled: asked !== '' });
+  const saved = useQuery({
+    queryKey: ['saved-queries'],
+    queryFn: listSavedQueries,
+    enabled: searchText !== '',
+  });
   const queries: Entry[] = (saved.data ?? [])
-    .filter((query) => asked !== '' && query.title.toLowerCase().includes(asked.toLowerCase()))
+    .filter((query) => searchText !== '' && query.title.toLowerCase().includes(searchText.toLowerCase()))
     .slice(0, QUERIES_SHOWN)
     .map((query) => ({
       id: `query/${query.id}`,
@@ -117,9 +121,9 @@ export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () =
   const commands = useCommands(navigate, onKeys).filter((c) =>
     c.title.toLowerCase().includes(text.trim().toLowerCase()),
   );
-  const found = asked === '' ? [] : (hits.data ?? []).map((hit) => hitEntry(hit, navigate));
+  const found = searchText === '' ? [] : (hits.data ?? []).map((hit) => hitEntry(hit, navigate));
   /** Returns the user name of a user entry. Selecting one searches for that user's content. */
-  const personOf = (entry: Entry) => /^person\/(.+)\/$/.exec(entry.id)?.[1];
+  const userOf = (entry: Entry) => /^person\/(.+)\/$/.exec(entry.id)?.[1];
   const entries = [...queries, ...found, ...commands].slice(0, SHOWN);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: reset the selection when the text changes.
@@ -127,9 +131,9 @@ export function Palette({ onClose, onKeys }: { onClose: () => void; onKeys: () =
 
   const choose = (entry: Entry | undefined) => {
     if (!entry) return;
-    const person = personOf(entry);
-    if (person) {
-      setText(`@${person} `);
+    const user = userOf(entry);
+    if (user) {
+      setText(`@${user} `);
       return;
     }
     onClose();

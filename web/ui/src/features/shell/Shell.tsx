@@ -3,9 +3,9 @@ import { useLocation } from 'wouter';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { MenuIcon } from '../../ui/icons.ts';
-import { KeysHelp } from './KeysHelp.tsx';
-import { Palette } from './Palette.tsx';
-import { PLACES, placeOf } from './places.ts';
+import { ShortcutsDialog } from './KeysHelp.tsx';
+import { CommandPalette } from './Palette.tsx';
+import { SECTIONS, sectionOf } from './places.ts';
 import { SideBar } from './SideBar.tsx';
 import './shell.css';
 
@@ -13,12 +13,12 @@ const railKey = (workbench: boolean) => `weir.rail.${workbench ? 'workbench' : '
 
 /** Whether the sidebar is collapsed to a rail. Stored separately for workbench and reading pages. */
 function useRail(workbench: boolean): [boolean, () => void] {
-  const [, redraw] = useState(0);
+  const [, rerender] = useState(0);
   const stored = localStorage.getItem(railKey(workbench));
   const rail = stored === null ? workbench : stored === 'on';
   const toggle = () => {
     localStorage.setItem(railKey(workbench), rail ? 'off' : 'on');
-    redraw((n) => n + 1);
+    rerender((n) => n + 1);
   };
   return [rail, toggle];
 }
@@ -26,18 +26,18 @@ function useRail(workbench: boolean): [boolean, () => void] {
 /** The layout around every page: sidebar, command palette and global shortcuts. */
 export function Shell({ children }: { children: ReactNode }) {
   const [path, navigate] = useLocation();
-  const [rail, toggleRail] = useRail(placeOf(path)?.workbench ?? false);
+  const [rail, toggleRail] = useRail(sectionOf(path)?.workbench ?? false);
   const [open, setOpen] = useState<'palette' | 'keys' | 'drawer' | null>(null);
   const close = () => setOpen(null);
 
   useHotkeys([
-    { keys: 'mod+k', does: 'Search or jump to', run: () => setOpen('palette'), inInputs: true },
-    { keys: '?', does: 'Show keyboard shortcuts', run: () => setOpen('keys') },
-    { keys: '[', does: 'Collapse or expand the sidebar', run: toggleRail },
-    ...PLACES.map((place) => ({
-      keys: `g ${place.letter}`,
-      does: `Go to ${place.title}`,
-      run: () => navigate(place.path),
+    { keys: 'mod+k', description: 'Search or jump to', run: () => setOpen('palette'), inInputs: true },
+    { keys: '?', description: 'Show keyboard shortcuts', run: () => setOpen('keys') },
+    { keys: '[', description: 'Collapse or expand the sidebar', run: toggleRail },
+    ...SECTIONS.map((section) => ({
+      keys: `g ${section.letter}`,
+      description: `Go to ${section.title}`,
+      run: () => navigate(section.path),
     })),
   ]);
 
@@ -66,8 +66,8 @@ export function Shell({ children }: { children: ReactNode }) {
       <main id="main" tabIndex={-1}>
         {children}
       </main>
-      {open === 'palette' && <Palette onClose={close} onKeys={() => setOpen('keys')} />}
-      {open === 'keys' && <KeysHelp onClose={close} />}
+      {open === 'palette' && <CommandPalette onClose={close} onKeys={() => setOpen('keys')} />}
+      {open === 'keys' && <ShortcutsDialog onClose={close} />}
       {open === 'drawer' && (
         <Dialog label="Menu" className="drawer" onClose={close}>
           <SideBar path={path} rail={false} onSearch={() => setOpen('palette')} />

@@ -4,7 +4,7 @@ import { loadHome, signOut } from '../../api/index.ts';
 import { LayoutDashboard, LogOut, NotebookPen, PanelLeft, Search, Table } from '../../ui/icons.ts';
 import { Logo } from '../../ui/Logo.tsx';
 import { useSession } from '../session/session.ts';
-import { objectPath, PLACES, placeOf } from './places.ts';
+import { objectPath, SECTIONS, sectionOf } from './places.ts';
 import { ThemeMenu } from './ThemeMenu.tsx';
 
 interface SideBarProps {
@@ -15,7 +15,7 @@ interface SideBarProps {
   onToggle?: () => void;
 }
 
-const FAVOURITE_ICONS: Record<string, typeof Table> = { dashboard: LayoutDashboard, notebook: NotebookPen };
+const FAVORITE_ICONS: Record<string, typeof Table> = { dashboard: LayoutDashboard, notebook: NotebookPen };
 
 const initials = (name: string) =>
   name
@@ -26,11 +26,11 @@ const initials = (name: string) =>
 
 /** The main navigation: sections, favorites and the current user. */
 export function SideBar({ path, rail, onSearch, onToggle }: SideBarProps) {
-  const here = placeOf(path);
+  const here = sectionOf(path);
   const session = useSession();
   // Load favorites after the session, so that the page's own requests go first.
   const home = useQuery({ queryKey: ['home'], queryFn: loadHome, enabled: !rail && session.isSuccess });
-  const favourites = home.data?.favourites ?? [];
+  const favorites = home.data?.favourites ?? [];
   return (
     <nav className="side" aria-label="Main">
       <div className="brand">
@@ -49,24 +49,24 @@ export function SideBar({ path, rail, onSearch, onToggle }: SideBarProps) {
         <span className="tx grow">Search or jump to</span>
         <kbd className="tx">Ctrl K</kbd>
       </button>
-      {PLACES.map((place) => (
+      {SECTIONS.map((section) => (
         <Link
-          key={place.path}
-          href={place.path}
+          key={section.path}
+          href={section.path}
           className="place"
-          aria-current={place === here ? 'page' : undefined}
-          aria-label={rail ? place.title : undefined}
-          title={`${place.title} (g ${place.letter})`}
+          aria-current={section === here ? 'page' : undefined}
+          aria-label={rail ? section.title : undefined}
+          title={`${section.title} (g ${section.letter})`}
         >
-          <place.icon size={16} aria-hidden="true" />
-          <span className="tx">{place.title}</span>
+          <section.icon size={16} aria-hidden="true" />
+          <span className="tx">{section.title}</span>
         </Link>
       ))}
-      {favourites.length > 0 && !rail && (
+      {favorites.length > 0 && !rail && (
         <>
           <h2 className="side-head">Favorites</h2>
-          {favourites.map((item) => {
-            const Icon = FAVOURITE_ICONS[item.kind.toLowerCase()] ?? Table;
+          {favorites.map((item) => {
+            const Icon = FAVORITE_ICONS[item.kind.toLowerCase()] ?? Table;
             return (
               <Link
                 key={`${item.kind}/${item.slug}`}
@@ -81,12 +81,12 @@ export function SideBar({ path, rail, onSearch, onToggle }: SideBarProps) {
         </>
       )}
       <div className="grow" />
-      <Me onToggle={onToggle} rail={rail} />
+      <UserMenu onToggle={onToggle} rail={rail} />
     </nav>
   );
 }
 
-function Me({ onToggle, rail }: { onToggle?: (() => void) | undefined; rail: boolean }) {
+function UserMenu({ onToggle, rail }: { onToggle?: (() => void) | undefined; rail: boolean }) {
   const session = useSession();
   const client = useQueryClient();
   const [, navigate] = useLocation();

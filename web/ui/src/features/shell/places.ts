@@ -1,7 +1,7 @@
 import { Activity, Database, House, LayoutDashboard, Mail, NotebookPen, Terminal } from '../../ui/icons.ts';
 
 /** A section in the sidebar. In `workbench` sections the sidebar is collapsed by default. */
-export interface Place {
+export interface Section {
   path: string;
   title: string;
   letter: string;
@@ -9,7 +9,7 @@ export interface Place {
   workbench: boolean;
 }
 
-export const PLACES: Place[] = [
+export const SECTIONS: Section[] = [
   { path: '/', title: 'Home', letter: 'h', icon: House, workbench: false },
   { path: '/d', title: 'Dashboards', letter: 'd', icon: LayoutDashboard, workbench: false },
   { path: '/n', title: 'Notebooks', letter: 'n', icon: NotebookPen, workbench: true },
@@ -20,12 +20,12 @@ export const PLACES: Place[] = [
 ];
 
 /** Maps top-level paths to the section that they belong to, where the two differ. */
-const ELSEWHERE: Record<string, string> = { new: 'd', explore: 'd', connections: 'catalog' };
+const SECTION_ALIASES: Record<string, string> = { new: 'd', explore: 'd', connections: 'catalog' };
 
 /** Returns the section that a path belongs to. */
-export function placeOf(path: string): Place | undefined {
-  const first = (text: string) => ELSEWHERE[text.split('/')[1] ?? ''] ?? text.split('/')[1] ?? '';
-  return PLACES.find((place) => first(place.path) === first(path));
+export function sectionOf(path: string): Section | undefined {
+  const first = (text: string) => SECTION_ALIASES[text.split('/')[1] ?? ''] ?? text.split('/')[1] ?? '';
+  return SECTIONS.find((section) => first(section.path) === first(path));
 }
 
 /** Returns the path of an object that the API identifies by kind and slug. */

@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { saveNew, tellStored, warehouseName } from '../builder/save.ts';
+import { cacheSavedDashboard, createDashboard, warehouseName } from '../builder/save.ts';
 import { readArchive } from './archive.ts';
 import '../builder/editor.css';
 import './superset.css';
@@ -54,10 +54,10 @@ function OneDashboard({ converted: { spec, report } }: { converted: Converted })
   const client = useQueryClient();
   const [slug, setSlug] = useState<string | null>(null);
   const save = useMutation({
-    mutationFn: () => saveNew(spec),
-    onSuccess: (answer) => {
-      tellStored(client, answer);
-      setSlug(answer.slug);
+    mutationFn: () => createDashboard(spec),
+    onSuccess: (response) => {
+      cacheSavedDashboard(client, response);
+      setSlug(response.slug);
     },
   });
   const count = (status: string) => report.charts.filter((chart) => chart.status === status).length;

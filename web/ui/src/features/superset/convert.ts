@@ -1,5 +1,5 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
-import { freeName, nameFrom } from '../builder/draft.ts';
+import { nameFrom, uniqueName } from '../builder/draft.ts';
 import {
   type Archive,
   type Fields,
@@ -70,7 +70,7 @@ function nameTiles(archive: Archive, tiles: Tile[]): NamedTile[] {
     const { uuid, sliceNameOverride, sliceName } = tile.meta;
     const file = archive.charts.get(textOf(uuid));
     const title = textOf(sliceNameOverride) || textOf(file?.slice_name) || textOf(sliceName);
-    const name = freeName(nameFrom(title, tile.type === 'CHART' ? 'chart' : 'text'), names);
+    const name = uniqueName(nameFrom(title, tile.type === 'CHART' ? 'chart' : 'text'), names);
     names.push(name);
     return { tile, name, title, file };
   });
@@ -166,7 +166,7 @@ class Converter {
 function withImportNotes(spec: DashboardSpec, report: ImportReport): DashboardSpec {
   const text = reportMarkdown(report);
   if (!text || spec.charts.length === 0) return spec;
-  const name = freeName(
+  const name = uniqueName(
     'import-notes',
     spec.charts.map((chart) => chart.name),
   );

@@ -1,4 +1,4 @@
-import { quoted, sqlPieces, tableName } from '../../ui/sql.ts';
+import { quoteIdentifier, tableName, tokenizeSql } from '../../ui/sql.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
 
 /** A named SQL expression: a column or a metric. */
@@ -50,7 +50,7 @@ export class Dataset {
   customSql(value: unknown): string {
     const sql = textOf(value).trim().replace(/;\s*$/, '');
     if (/\{[{%]/.test(sql)) throw new UnsupportedError('it has a Jinja template in its SQL');
-    const pieces = sqlPieces(sql);
+    const pieces = tokenizeSql(sql);
     const divides = pieces.some(
       ({ kind, text }) => kind === '' && !text.startsWith('"') && text.includes('/'),
     );
@@ -119,7 +119,7 @@ export class Dataset {
     const name = textOf(column) || textOf(column_name);
     if (!name) throw new UnsupportedError('one of its columns is missing');
     const calculated = textOf(this.findColumn(name)?.expression);
-    return { name, sql: calculated ? `(${this.customSql(calculated)})` : quoted(name) };
+    return { name, sql: calculated ? `(${this.customSql(calculated)})` : quoteIdentifier(name) };
   }
 
   /** A column as a date or timestamp, parsed with its `python_date_format` if it is stored as another type. */

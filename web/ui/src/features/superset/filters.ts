@@ -1,5 +1,5 @@
 import type { FilterSpec } from '../../api/types.ts';
-import { freeName, nameFrom } from '../builder/draft.ts';
+import { nameFrom, uniqueName } from '../builder/draft.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
 import { isNullValue, timeFiltersOf } from './conditions.ts';
 import type { Dataset } from './dataset.ts';
@@ -239,7 +239,7 @@ export function translateFilters(
   for (const filter of configuration.toSorted((a, b) => early(b) - early(a))) {
     if (filter.type === 'DIVIDER') continue;
     const title = textOf(filter.name).slice(0, 200);
-    const name = freeName(nameFrom(title, 'filter'), names);
+    const name = uniqueName(nameFrom(title, 'filter'), names);
     names.push(name);
     const inScope = charts.filter(({ tile }) => isInScope(filter, tile));
     const restriction = restrictionOf(filter, inScope);

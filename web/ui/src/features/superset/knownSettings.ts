@@ -1,14 +1,14 @@
 /** The allow-lists of chart settings that need no translation. Based on the control panels of Superset 6.1. */
 
-const words = (text: string) => new Set(text.trim().split(/\s+/));
+const wordSet = (text: string) => new Set(text.trim().split(/\s+/));
 
 /** Identity and bookkeeping of the saved chart; not settings. */
-const METADATA = words(`
+const METADATA = wordSet(`
   cache_timeout chart_id dashboardId dashboards datasource queryFields slice_id slice_name temporal_columns_lookup
   time_range_endpoints viz_type`);
 
 /** Settings that affect only colors, labels, sizes, number formats, display order or interaction. */
-const APPEARANCE = words(`
+const APPEARANCE = wordSet(`
   align_pn allow_rearrange_columns allow_render_html autozoom bottom_margin canvas_image_rendering cell_padding
   cell_radius cell_size colOrder color_by color_picker color_pn color_scheme color_scheme_domain column_config
   combineMetric compare_suffix conditional_formatting currency_format date_format domain_granularity donut emit_filter
@@ -31,7 +31,7 @@ const APPEARANCE_PATTERN =
  * Settings that Superset evaluates only for the chart types whose translation takes them. A saved chart retains the
  * controls of the types that it had before, so one that is left over has no effect in Superset either.
  */
-const TYPE_SPECIFIC = words(`
+const TYPE_SPECIFIC = wordSet(`
   all_columns compare_lag country_fieldtype entity limit markup_type min_periods order_bars order_by_cols order_desc
   percent_metric_calculation rolling_periods show_bubbles show_empty_columns time_grain_sqla x_axis_sort_asc`);
 
@@ -49,18 +49,18 @@ export function classifySetting(key: string): SettingKind {
 }
 
 /** Top-level keys of a chart file that do not affect its result. */
-export const CHART_FILE_KEYS = words(`
+export const CHART_FILE_KEYS = wordSet(`
   cache_timeout certification_details certified_by dataset_uuid external_url is_managed_externally params
   query_context slice_name tags uuid version viz_type`);
 
 /** Keys of a dataset file that are translated or do not affect a chart's result. */
-export const DATASET_KEYS = words(`
+export const DATASET_KEYS = wordSet(`
   always_filter_main_dttm cache_timeout catalog columns currency_code_column data_file database_uuid default_endpoint
   description external_url extra fetch_values_predicate filter_select_enabled folders is_managed_externally
   main_dttm_col metrics normalize_columns params schema sql table_name template_params uuid version`);
 
 /** Keys of a dashboard file and of its `metadata` that are translated, or are bookkeeping or colors. */
-export const DASHBOARD_KEYS = words(`
+export const DASHBOARD_KEYS = wordSet(`
   certification_details certified_by chart_configuration color_namespace color_scheme color_scheme_domain
   dashboard_title description expanded_slices external_url filter_bar_orientation global_chart_configuration
   import_time is_managed_externally label_colors map_label_colors metadata native_filter_configuration position
@@ -68,6 +68,6 @@ export const DASHBOARD_KEYS = words(`
   version`);
 
 /** Keys of a native filter and of its `controlValues` that are translated, or are bookkeeping or appearance. */
-export const FILTER_KEYS = words(`
+export const FILTER_KEYS = wordSet(`
   chartsInScope controlValues creatable defaultDataMask defaultToFirstItem description filterType id inverseSelection
   multiSelect name requiredFirst scope searchAllOptions sortAscending tabsInScope targets type`);

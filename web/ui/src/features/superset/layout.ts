@@ -1,5 +1,5 @@
 import type { LayoutItem } from '../../api/types.ts';
-import { freeName, nameFrom } from '../builder/draft.ts';
+import { nameFrom, uniqueName } from '../builder/draft.ts';
 import { type Fields, fieldsOf, listOf, textOf } from './archive.ts';
 
 export const GRID_COLUMNS = 12;
@@ -55,7 +55,7 @@ export class Layout {
       this.notes.add(`Tab “${title}”: its content follows the preceding content instead of being a tab`);
       return inherited || (this.tabs.at(-1)?.name ?? '');
     }
-    const name = freeName(
+    const name = uniqueName(
       nameFrom(title, 'tab'),
       this.tabs.map((tab) => tab.name),
     );

@@ -1,4 +1,4 @@
-import { quoted } from '../../ui/sql.ts';
+import { quoteIdentifier } from '../../ui/sql.ts';
 import { UnsupportedError } from './archive.ts';
 import type { Term } from './dataset.ts';
 
@@ -21,12 +21,13 @@ export interface Selection {
   limit?: number | undefined;
 }
 
-export const selectItem = ({ name, sql }: Term) => (sql === quoted(name) ? sql : `${sql} AS ${quoted(name)}`);
+export const selectItem = ({ name, sql }: Term) =>
+  sql === quoteIdentifier(name) ? sql : `${sql} AS ${quoteIdentifier(name)}`;
 
 /** A result column of the preceding step. */
-export const reference = ({ name }: { name: string }): Term => ({ name, sql: quoted(name) });
+export const reference = ({ name }: { name: string }): Term => ({ name, sql: quoteIdentifier(name) });
 
-export const referenceList = (terms: Term[]) => terms.map(({ name }) => quoted(name)).join(', ');
+export const referenceList = (terms: Term[]) => terms.map(({ name }) => quoteIdentifier(name)).join(', ');
 
 /** `name`, with a numeric suffix if one of `terms` has it. Column names are case-insensitive. */
 export function unusedName(name: string, terms: Term[]): string {

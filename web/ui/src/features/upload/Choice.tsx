@@ -39,14 +39,14 @@ interface ChoiceProps {
   onChange: (value: string) => void;
 }
 
-const ANOTHER = '\0another';
+const CUSTOM = '\0another';
 
 /** A select whose last entry switches to a text field for a custom value. */
 export function Choice({ label, value, choices, example, onChange }: ChoiceProps) {
-  const [writing, setWriting] = useState(false);
-  if (writing) {
+  const [isCustom, setCustom] = useState(false);
+  if (isCustom) {
     const done = (text: string) => {
-      setWriting(false);
+      setCustom(false);
       if (text) onChange(text);
     };
     return <TextField label={label} value="" placeholder={example} focused onDone={done} />;
@@ -57,7 +57,7 @@ export function Choice({ label, value, choices, example, onChange }: ChoiceProps
       className="field"
       aria-label={label}
       value={value}
-      onChange={({ target }) => (target.value === ANOTHER ? setWriting(true) : onChange(target.value))}
+      onChange={({ target }) => (target.value === CUSTOM ? setCustom(true) : onChange(target.value))}
     >
       {!listed && <option value={value}>{value}</option>}
       {choices.map(([known, title]) => (
@@ -65,7 +65,7 @@ export function Choice({ label, value, choices, example, onChange }: ChoiceProps
           {title}
         </option>
       ))}
-      {example !== undefined && <option value={ANOTHER}>other…</option>}
+      {example !== undefined && <option value={CUSTOM}>other…</option>}
     </select>
   );
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { bytes } from '../../ui/format.ts';
-import { announced, progressWords } from '../console/progress.ts';
+import { progressAnnouncement, progressLabels } from '../console/progress.ts';
 import type { Progress } from './load.ts';
 
 interface LoadProgressProps {
@@ -14,18 +14,18 @@ export function LoadProgress({ size, progress, onCancel }: LoadProgressProps) {
   const [startedAt] = useState(Date.now);
   const sending = 'sent' in progress;
   const percent = sending ? (100 * progress.sent) / Math.max(size, 1) : progress.status.stats.percent;
-  const words = sending
+  const labels = sending
     ? [`Uploading ${Math.floor(percent)}%`, `${bytes(progress.sent)} of ${bytes(size)}`]
-    : ['Loading', ...progressWords(progress.status, Date.now() - startedAt)];
+    : ['Loading', ...progressLabels(progress.status, Date.now() - startedAt)];
   return (
     <div className="load-progress">
       <span className="sr" role="status">
         {sending
           ? `Uploading, ${Math.floor(percent / 25) * 25}% done`
-          : `Loading, ${announced(progress.status)}`}
+          : `Loading, ${progressAnnouncement(progress.status)}`}
       </span>
       <span className="tn ell grow" aria-hidden="true">
-        {words.join(' · ')}
+        {labels.join(' · ')}
       </span>
       <button type="button" className="btn small danger" onClick={onCancel}>
         Cancel

@@ -1,13 +1,13 @@
 import { TextField } from './Choice.tsx';
 import type { Choices } from './plan.ts';
 
-interface NotLookedIntoProps {
+interface NoPreviewProps {
   choices: Choices;
   onChange: (change: Partial<Choices>) => void;
 }
 
 /** Replaces the preview of a file that is too large to upload twice. */
-export function NotLookedInto({ choices, onChange }: NotLookedIntoProps) {
+export function NoPreview({ choices, onChange }: NoPreviewProps) {
   const setKey = (text: string) =>
     onChange({
       key: text

@@ -2,15 +2,15 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { OptionFields } from './OptionFields.tsx';
-import { optionsFor, READING } from './options.ts';
+import { FORMAT_OPTIONS, optionsFor } from './options.ts';
 
 const fields = (given: Record<string, string>) => {
   const onChange = vi.fn();
   render(
     <OptionFields
-      fields={optionsFor(READING, 'csv', false)}
-      given={given}
-      found={{ delimiter: ';' }}
+      fields={optionsFor(FORMAT_OPTIONS, 'csv', false)}
+      explicit={given}
+      detected={{ delimiter: ';' }}
       notes={[{ message: 'Say dateFormat=dmy.', option: 'dateFormat', refuses: true }]}
       failures={[]}
       onChange={onChange}

@@ -21,30 +21,30 @@ export function failureFrom(error: unknown, shown: string[]): Failure {
 interface OptionFieldsProps {
   fields: FileOption[];
   /** The options that the user has set. */
-  given: Options;
+  explicit: Options;
   /** The options that the server has detected. */
-  found: Options;
+  detected: Options;
   notes: FileNote[];
   failures: Failure[];
-  onChange: (given: Options) => void;
+  onChange: (explicit: Options) => void;
 }
 
 const AUTOMATIC = '\0automatic';
 
 /** The form fields of file options, each followed by its warnings and errors. */
-export function OptionFields({ fields, given, found, notes, failures, onChange }: OptionFieldsProps) {
+export function OptionFields({ fields, explicit, detected, notes, failures, onChange }: OptionFieldsProps) {
   const change = (name: string, value: string | undefined) => {
-    const { [name]: _, ...others } = given;
+    const { [name]: _, ...others } = explicit;
     onChange(value === undefined ? others : { ...others, [name]: value });
   };
   return (
     <div className="option-fields">
       {fields.map(({ name, label, choices, example }) => {
-        const said = notes.filter((note) => note.option === name);
+        const optionNotes = notes.filter((note) => note.option === name);
         const failed = failures.filter((failure) => failure.option === name);
-        const value = given[name] ?? found[name];
+        const value = explicit[name] ?? detected[name];
         return (
-          <div key={name} className={said.length + failed.length > 0 ? 'wide' : undefined}>
+          <div key={name} className={optionNotes.length + failed.length > 0 ? 'wide' : undefined}>
             <span aria-hidden="true">{label}</span>
             {choices ? (
               <Choice
@@ -62,7 +62,7 @@ export function OptionFields({ fields, given, found, notes, failures, onChange }
                 onDone={(text) => text !== (value ?? '') && change(name, text || undefined)}
               />
             )}
-            {said.map((note) => (
+            {optionNotes.map((note) => (
               <Note key={note.message} note={note} />
             ))}
             {failed.map(({ error }) => (

@@ -3,7 +3,7 @@ import type { FileNote } from './api.ts';
 import { Note } from './Note.tsx';
 import type { Failure } from './OptionFields.tsx';
 
-interface RemarksProps {
+interface FileNotesProps {
   failures: Failure[];
   notes: FileNote[];
   /** A client-side validation error that prevents loading. */
@@ -11,7 +11,7 @@ interface RemarksProps {
 }
 
 /** Shows the errors and warnings that concern the whole file. */
-export function Remarks({ failures, notes, problem }: RemarksProps) {
+export function FileNotes({ failures, notes, problem }: FileNotesProps) {
   return (
     <>
       {failures.map(({ error }) => (

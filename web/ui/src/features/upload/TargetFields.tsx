@@ -12,8 +12,8 @@ interface TargetFieldsProps {
 /** Selects the target table of a load: a new table or an existing one. */
 export function TargetFields({ catalog, target, proposed, onChange }: TargetFieldsProps) {
   const namespaces = catalog?.namespaces ?? [];
-  const choose = (place: string) => {
-    const [namespace = '', name = ''] = place.split('\0');
+  const choose = (value: string) => {
+    const [namespace = '', name = ''] = value.split('\0');
     const table = namespaces.find((ns) => ns.name === namespace)?.tables.find((t) => t.name === name);
     onChange(
       table

@@ -37,7 +37,7 @@ class TestingRequest {
   }
 }
 
-const answers: Record<string, unknown> = {
+const responses: Record<string, unknown> = {
   '/api/v1/catalog': { namespaces: [{ name: 'default', tables: [] }], version: 1 },
   '/api/v1/queries': done,
   '/api/v1/queries/q1/rows?offset=0&limit=1': { rows: [[1]] },
@@ -46,11 +46,11 @@ const answers: Record<string, unknown> = {
 afterEach(() => vi.unstubAllGlobals());
 
 it('should create the table as configured, load the file and open the table', async () => {
-  const asked: string[] = [];
+  const requested: string[] = [];
   vi.stubGlobal('XMLHttpRequest', TestingRequest);
   vi.stubGlobal('fetch', async (url: string, { body }: RequestInit) => {
-    if (body) asked.push(JSON.parse(String(body)).sql);
-    return new Response(JSON.stringify(answers[url]));
+    if (body) requested.push(JSON.parse(String(body)).sql);
+    return new Response(JSON.stringify(responses[url]));
   });
   // jsdom's Blob cannot be read.
   const file = { name: 'people.csv', size: 14, lastModified: 0, slice: () => new Response('id,n') };
@@ -66,7 +66,7 @@ it('should create the table as configured, load the file and open the table', as
   await userEvent.click(screen.getByRole('button', { name: 'Load' }));
   await vi.waitFor(() => expect(window.location.pathname).toBe('/catalog/default/people'));
   expect(onClose).toHaveBeenCalled();
-  expect(asked).toEqual([
+  expect(requested).toEqual([
     'CREATE TABLE "default".people (\n  id BIGINT,\n  called VARCHAR,\n  PRIMARY KEY (id)\n)',
   ]);
   expect(TestingRequest.sent.at(-1)).toBe(

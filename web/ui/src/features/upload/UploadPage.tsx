@@ -11,9 +11,9 @@ import { FileRows } from './FileRows.tsx';
 import { LoadedNote } from './LoadedNote.tsx';
 import { LoadProgress } from './LoadProgress.tsx';
 import type { Loaded } from './load.ts';
-import { NotLookedInto } from './NotLookedInto.tsx';
+import { NoPreview } from './NotLookedInto.tsx';
 import { failureFrom, OptionFields } from './OptionFields.tsx';
-import { LOADING, optionsFor, READING } from './options.ts';
+import { FORMAT_OPTIONS, LOAD_OPTIONS, optionsFor } from './options.ts';
 import {
   type Choices,
   nameForTable,
@@ -23,7 +23,7 @@ import {
   requestOf,
   type Target,
 } from './plan.ts';
-import { Remarks } from './Remarks.tsx';
+import { FileNotes } from './Remarks.tsx';
 import { TargetFields } from './TargetFields.tsx';
 import { useLoad } from './useLoad.ts';
 
@@ -47,7 +47,7 @@ export function UploadPage(props: UploadPageProps) {
 
 const DEFAULT_NAMESPACE = 'default';
 
-function firstTarget(catalog: Catalog, { file, namespace, table }: UploadPageProps): Target {
+function defaultTarget(catalog: Catalog, { file, namespace, table }: UploadPageProps): Target {
   const open = catalog.namespaces
     .find((ns) => ns.name === namespace)
     ?.tables.find((t) => t.name === table && t.kind === 'TABLE');
@@ -60,7 +60,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
   const { file, catalog, onClose } = props;
   const [, navigate] = useLocation();
   const [choices, setChoices] = useState<Choices>(() => ({
-    target: firstTarget(catalog, props),
+    target: defaultTarget(catalog, props),
     options: {},
     names: {},
     types: {},
@@ -91,8 +91,8 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
   const found = preview.data ?? null;
   const columns = plannedColumns(found, choices);
   const format = options.format ?? found?.format ?? (preview.data === null ? 'parquet' : 'csv');
-  const reading = optionsFor(READING, format, target.columns !== null, found?.sheets);
-  const loading = optionsFor(LOADING, format, target.columns !== null);
+  const reading = optionsFor(FORMAT_OPTIONS, format, target.columns !== null, found?.sheets);
+  const loading = optionsFor(LOAD_OPTIONS, format, target.columns !== null);
   const shown = [...reading, ...loading].map((field) => field.name);
   const failures = [preview.error, error].filter(Boolean).map((failure) => failureFrom(failure, shown));
   const notes = (found?.notes ?? []).filter(
@@ -156,7 +156,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
           </form>
           <div className="upload-main" aria-busy={preview.isFetching}>
             {!preview.isPending && (
-              <Remarks
+              <FileNotes
                 failures={failures.filter((failure) => !failure.option)}
                 notes={notes.filter((note) => !note.option || !shown.includes(note.option))}
                 problem={problem}
@@ -169,7 +169,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
             )}
             {preview.isPending && <Loading label="Previewing the file" />}
             {found && <FileRows preview={found} columns={columns} choices={choices} onChange={change} />}
-            {preview.data === null && <NotLookedInto choices={choices} onChange={change} />}
+            {preview.data === null && <NoPreview choices={choices} onChange={change} />}
           </div>
         </div>
       )}

@@ -1,4 +1,4 @@
-import { address, firstBytes, sendFile } from '../../api/client.ts';
+import { apiUrl, firstBytes, sendFile } from '../../api/client.ts';
 import type { QueryStatus } from '../../api/types.ts';
 
 export interface FileColumn {
@@ -30,13 +30,13 @@ export interface FilePreview {
 export type Options = Record<string, string>;
 
 /** The prefix of a text file that is uploaded for the preview. */
-const PART_BYTES = 1_000_000;
+const PREVIEW_BYTES = 1_000_000;
 
 /** Parquet files and workbooks must be uploaded whole, so larger ones are not previewed. */
 const WHOLE_BYTES_MAX = 100_000_000;
 
 /** The magic bytes of formats that cannot be read from a prefix: Parquet, XLSX and XLS. */
-const WHOLE = ['PAR1', 'PK\u0003\u0004', '\u00d0\u00cf\u0011\u00e0'];
+const WHOLE_FILE_MAGIC = ['PAR1', 'PK\u0003\u0004', '\u00d0\u00cf\u0011\u00e0'];
 
 /** Requests a preview of a file; null if the file is too large to preview. */
 export async function previewFile(
@@ -46,12 +46,12 @@ export async function previewFile(
   signal: AbortSignal,
 ): Promise<FilePreview | null> {
   const head = String.fromCharCode(...(await firstBytes(file, 4)));
-  const whole = WHOLE.includes(head);
+  const whole = WHOLE_FILE_MAGIC.includes(head);
   if (whole && file.size > WHOLE_BYTES_MAX) return null;
-  const partial = !whole && file.size > PART_BYTES;
+  const partial = !whole && file.size > PREVIEW_BYTES;
   const query = { ...options, name: file.name, ...(table && { table }), ...(partial && { partial: 'true' }) };
-  const part = partial ? file.slice(0, PART_BYTES) : file;
-  return (await sendFile(address('/uploads/preview', {}, query), part, { signal })) as FilePreview;
+  const part = partial ? file.slice(0, PREVIEW_BYTES) : file;
+  return (await sendFile(apiUrl('/uploads/preview', {}, query), part, { signal })) as FilePreview;
 }
 
 /** Uploads a file and returns the query that loads it. */
@@ -62,6 +62,6 @@ export async function uploadFile(
   onSent: (bytes: number) => void,
   signal: AbortSignal,
 ): Promise<QueryStatus> {
-  const url = address('/uploads/{table}', { table }, { ...options, name: file.name });
+  const url = apiUrl('/uploads/{table}', { table }, { ...options, name: file.name });
   return (await sendFile(url, file, { onSent, signal })) as QueryStatus;
 }

@@ -42,7 +42,7 @@ async function sendAndLoad(
   file: File,
   target: Target,
   request: Request,
-  tell: (progress: Progress) => void,
+  onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<Loaded> {
   const sending = new AbortController();
@@ -56,13 +56,13 @@ async function sendAndLoad(
   signal.addEventListener('abort', stop);
   const onSent = (bytes: number) => {
     sent = bytes;
-    tell({ sent });
+    onProgress({ sent });
   };
   const table = `${target.namespace}.${target.name}`;
   query = await uploadFile(file, table, request.options, onSent, sending.signal);
   if (signal.aborted) stop();
-  tell({ status: query });
-  await finish(query, (status) => tell({ status }));
+  onProgress({ status: query });
+  await finish(query, (status) => onProgress({ status }));
   const [rows, rejected, report, notes] = (await loadRows(query.id, 0, 1)).rows[0] ?? [];
   return {
     rows: Number(rows),
@@ -86,16 +86,16 @@ export async function load(
   file: File,
   target: Target,
   request: Request,
-  tell: (progress: Progress) => void,
+  onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<Loaded> {
   if (request.create) await finish(await submitQuery({ sql: request.create }));
   try {
-    return await sendAndLoad(file, target, request, tell, signal);
+    return await sendAndLoad(file, target, request, onProgress, signal);
   } catch (error) {
     // If there was no response, the load may still be running.
-    const refused = error instanceof WeirError && error.status !== 0;
-    if (request.create && refused) await dropEmpty(target);
+    const rejectedByServer = error instanceof WeirError && error.status !== 0;
+    if (request.create && rejectedByServer) await dropEmpty(target);
     throw error;
   }
 }

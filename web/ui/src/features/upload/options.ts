@@ -14,7 +14,7 @@ const TEXT = ['csv'];
 const ROWS = ['csv', 'xlsx'];
 
 /** Options that describe the file's format, most common first. */
-export const READING: FileOption[] = [
+export const FORMAT_OPTIONS: FileOption[] = [
   { name: 'sheet', label: 'Sheet', formats: ['xlsx'] },
   {
     name: 'header',
@@ -119,7 +119,7 @@ export const READING: FileOption[] = [
 ];
 
 /** Options that control how invalid and conflicting rows are handled. */
-export const LOADING: FileOption[] = [
+export const LOAD_OPTIONS: FileOption[] = [
   {
     name: 'onError',
     label: 'On invalid row',
@@ -145,15 +145,15 @@ export const LOADING: FileOption[] = [
   },
 ];
 
-const TABLE_IS_THERE = ['onConflict', 'generateKey'];
+const EXISTING_TABLE_OPTIONS = ['onConflict', 'generateKey'];
 
 /** Returns the options that apply to a file; `sheets` are the sheet names of a workbook. */
-export const optionsFor = (all: FileOption[], format: string, tableIsThere: boolean, sheets: string[] = []) =>
+export const optionsFor = (all: FileOption[], format: string, tableExists: boolean, sheets: string[] = []) =>
   all
     .filter(
       ({ name, formats }) =>
         (formats ?? ['csv', 'json', 'xlsx']).includes(format) &&
-        (tableIsThere || !TABLE_IS_THERE.includes(name)),
+        (tableExists || !EXISTING_TABLE_OPTIONS.includes(name)),
     )
     .map((option) =>
       option.name === 'sheet'

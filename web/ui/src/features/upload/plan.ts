@@ -1,5 +1,5 @@
 import type { Catalog } from '../../api/types.ts';
-import { quoted } from '../../ui/sql.ts';
+import { quoteIdentifier } from '../../ui/sql.ts';
 import type { FilePreview, Options } from './api.ts';
 
 /** The table that a file is loaded into. */
@@ -31,12 +31,12 @@ export interface PlannedColumn {
 
 /** Derives a table name from a file name: `Sales 2026-Q1.csv.gz` becomes `sales_2026_q1`. */
 export function nameForTable(fileName: string): string {
-  const words = fileName
+  const name = fileName
     .replace(/(\.(csv|tsv|txt|json|jsonl|ndjson|parquet|pq|xlsx|xlsm|xls|gz|zst|zstd))+$/i, '')
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '_')
     .replace(/^_+|_+$/g, '');
-  return /^\p{N}/u.test(words) ? `t_${words}` : words || 'upload';
+  return /^\p{N}/u.test(name) ? `t_${name}` : name || 'upload';
 }
 
 /** Returns the first option that a message mentions as `name=value`. */
@@ -87,8 +87,8 @@ export function problemOf(columns: PlannedColumn[], target: Target, catalog?: Ca
   const nameless = columns.find((column) => !column.name.trim());
   if (nameless) return `Select a table column for “${nameless.from}”.`;
   const names = columns.map((column) => column.name.toLowerCase());
-  const twice = columns.find((column, at) => names.indexOf(column.name.toLowerCase()) !== at);
-  if (twice) return `Two columns are named “${twice.name}”.`;
+  const duplicate = columns.find((column, at) => names.indexOf(column.name.toLowerCase()) !== at);
+  if (duplicate) return `Two columns are named “${duplicate.name}”.`;
   const renamed = columns.some((column) => column.name !== column.from);
   const comma = columns.find((column) => column.name.includes(','));
   return renamed && comma ? `Remove the comma from the name “${comma.name}”.` : undefined;
@@ -120,9 +120,9 @@ export function requestOf(preview: FilePreview | null, columns: PlannedColumn[],
     // Let the server create the table: atomically with the load, and with types that fit every row.
     return { options: { ...options, ifExists: 'fail', ...(!number && { primaryKey: keys.join(',') }) } };
   }
-  const lines = columns.map((column) => `  ${quoted(column.name)} ${column.type}`);
-  if (number) lines.unshift(`  ${quoted(number)} BIGINT`);
-  lines.push(`  PRIMARY KEY (${(number ? [number] : keys).map(quoted).join(', ')})`);
-  const table = `${quoted(target.namespace)}.${quoted(target.name)}`;
+  const lines = columns.map((column) => `  ${quoteIdentifier(column.name)} ${column.type}`);
+  if (number) lines.unshift(`  ${quoteIdentifier(number)} BIGINT`);
+  lines.push(`  PRIMARY KEY (${(number ? [number] : keys).map(quoteIdentifier).join(', ')})`);
+  const table = `${quoteIdentifier(target.namespace)}.${quoteIdentifier(target.name)}`;
   return { create: `CREATE TABLE ${table} (\n${lines.join(',\n')}\n)`, options };
 }

@@ -4,7 +4,7 @@ import { WeirError } from '../../api/client.ts';
 import { type Loaded, load, type Progress } from './load.ts';
 import type { Request, Target } from './plan.ts';
 
-interface Order {
+interface LoadVariables {
   target: Target;
   request: Request;
 }
@@ -22,7 +22,7 @@ export function useLoad(file: File, onLoaded: (loaded: Loaded, target: Target) =
   const stop = useRef<AbortController>(null);
   const [progress, setProgress] = useState<Progress>({ sent: 0 });
   const { mutate, reset, isPending, error, data } = useMutation({
-    mutationFn: ({ target, request }: Order) => {
+    mutationFn: ({ target, request }: LoadVariables) => {
       stop.current = new AbortController();
       setProgress({ sent: 0 });
       return load(file, target, request, setProgress, stop.current.signal);
@@ -31,7 +31,8 @@ export function useLoad(file: File, onLoaded: (loaded: Loaded, target: Target) =
     onSettled: () => client.invalidateQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'preview' }),
   });
   return {
-    start: (order: Order) => mutate(order, { onSuccess: (loaded) => onLoaded(loaded, order.target) }),
+    start: (variables: LoadVariables) =>
+      mutate(variables, { onSuccess: (loaded) => onLoaded(loaded, variables.target) }),
     cancel: () => stop.current?.abort(cancelled()),
     /** Clears the last error. */
     reset,
