@@ -69,7 +69,7 @@ export default defineConfig({
             },
             {
               name: 'shared',
-              test: /src\/(ui\/(?!AntTheme)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|more|files|map|countries)|features\/dashboards\/(ahead|days|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
+              test: /src\/(ui\/(?!AntTheme)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|more|download|svg|map|countries)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
             },
           ],
         },

@@ -8,7 +8,7 @@ export default defineConfig({
     target: 'es2023',
     outDir: 'dist-pictures',
     lib: {
-      entry: 'src/features/pictures/main.ts',
+      entry: 'src/features/report-images/main.ts',
       formats: ['iife'],
       name: 'weirPictures',
       fileName: () => 'pictures.js',

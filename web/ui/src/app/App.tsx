@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { lazy, Suspense } from 'react';
 import { Redirect, Route, Switch } from 'wouter';
 import { WeirError } from '../api/client.ts';
-import { prefetchDashboard } from '../features/dashboards/ahead.ts';
+import { prefetchDashboard } from '../features/dashboards/prefetch.ts';
 import { LoginPage } from '../features/session/LoginPage.tsx';
 import { SessionGate } from '../features/session/SessionGate.tsx';
 import { Shell } from '../features/shell/Shell.tsx';

@@ -3,9 +3,9 @@ import { loadDashboard } from '../../api/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { Changes } from './Changes.tsx';
-import { changesBetween } from './draft.ts';
-import type { DashboardDraft } from './useDraft.ts';
+import { Changes } from '../resources/ChangeList.tsx';
+import { changesBetween } from '../dashboard-model/spec.ts';
+import type { DashboardDraft } from './useDashboardDraft.ts';
 
 interface ConflictDialogProps {
   slug: string;

@@ -6,9 +6,9 @@ import { Loading } from '../../ui/Loading.tsx';
 import { Markdown } from '../../ui/Markdown.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
-import { tabOf } from '../dashboards/layout.ts';
+import { tabOf } from '../dashboard-model/layout.ts';
 import { useChartData } from '../dashboards/useChartData.ts';
-import { sqlOfChart } from './draft.ts';
+import { sqlOfChart } from '../dashboard-model/spec.ts';
 import type { CardActions } from './EditGrid.tsx';
 import { useRows } from './useBuilder.ts';
 

@@ -1,9 +1,9 @@
 import ReactGridLayout, { useContainerWidth } from 'react-grid-layout';
 import type { ChartSpec, DashboardSpec, LayoutItem } from '../../api/types.ts';
-import { layoutOn } from '../dashboards/layout.ts';
-import { withLayout } from './draft.ts';
+import { layoutOn } from '../dashboard-model/layout.ts';
+import { withLayout } from '../dashboard-model/spec.ts';
 import { EditCard } from './EditCard.tsx';
-import { COLUMNS, fromGrid, layoutAfterKey, toGrid } from './moves.ts';
+import { COLUMNS, fromGrid, layoutAfterKey, toGrid } from './gridLayout.ts';
 
 /** Must match `.dashboard-grid`, so that a dashboard looks the same in the editor. */
 const ROW_PX = 8;

@@ -9,11 +9,11 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { FileText, Plus, Redo2, Settings2, Type, Undo2 } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
 import { ConflictDialog } from './ConflictDialog.tsx';
-import { resourceOf } from './draft.ts';
+import { resourceOf } from '../dashboard-model/spec.ts';
 import { SettingsForm } from './SettingsForm.tsx';
-import { cacheSavedDashboard, createDashboard } from './save.ts';
-import type { DashboardDraft } from './useDraft.ts';
-import { YamlDialog } from './YamlDialog.tsx';
+import { cacheSavedDashboard, createDashboard } from '../dashboard-model/save.ts';
+import type { DashboardDraft } from './useDashboardDraft.ts';
+import { YamlDialog } from '../resources/YamlDialog.tsx';
 
 interface EditorHeaderProps {
   draft: DashboardDraft;

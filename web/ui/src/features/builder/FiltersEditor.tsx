@@ -3,8 +3,8 @@ import type { DashboardSpec, FilterSpec } from '../../api/types.ts';
 import { typeKind } from '../../ui/format.ts';
 import { ChevronDown, Plus } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
-import { nameFrom, removeFilter, sqlOfChart, uniqueName } from './draft.ts';
-import type { KnownField, TableChoice } from './start.ts';
+import { nameFrom, removeFilter, sqlOfChart, uniqueName } from '../dashboard-model/spec.ts';
+import type { KnownField, TableChoice } from './defaults.ts';
 import { useFields } from './useBuilder.ts';
 
 interface FiltersEditorProps {

@@ -8,10 +8,10 @@ import { Loading } from '../../ui/Loading.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
-import type { EditorHandle } from '../console/Editor.tsx';
+import type { EditorHandle } from '../editor/Editor.tsx';
 import type { Builder } from './useBuilder.ts';
 
-const Editor = lazy(() => import('../console/Editor.tsx').then((m) => ({ default: m.Editor })));
+const Editor = lazy(() => import('../editor/Editor.tsx').then((m) => ({ default: m.Editor })));
 const ROWS: ChartSpec = { name: 'rows', title: 'Rows', type: 'Table', limit: 200 };
 
 /** The live preview of the chart, with an editable title. */

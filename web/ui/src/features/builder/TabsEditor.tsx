@@ -1,7 +1,7 @@
 import type { DashboardSpec } from '../../api/types.ts';
 import { Plus, Trash2 } from '../../ui/icons.ts';
-import { chartsOn } from '../dashboards/layout.ts';
-import { removeChart, uniqueName } from './draft.ts';
+import { chartsOn } from '../dashboard-model/layout.ts';
+import { removeChart, uniqueName } from '../dashboard-model/spec.ts';
 
 interface TabsEditorProps {
   spec: DashboardSpec;

@@ -8,12 +8,12 @@ import {
   removeFilter,
   resourceOf,
   uniqueName,
-} from './draft.ts';
+} from '../dashboard-model/spec.ts';
 import { appearanceOf, shapeOf, suggestKind } from './kinds.ts';
-import { layoutAfterKey } from './moves.ts';
-import { type BuilderQuery, columnNames, parseBuilderQuery, sqlOf, titleOf } from './question.ts';
-import { columnsOf, defaultQuery } from './start.ts';
-import { fromYaml, toYaml } from './yaml.ts';
+import { layoutAfterKey } from './gridLayout.ts';
+import { type BuilderQuery, columnNames, parseBuilderQuery, sqlOf, titleOf } from './builderQuery.ts';
+import { columnsOf, defaultQuery } from './defaults.ts';
+import { fromYaml, toYaml } from '../resources/yaml.ts';
 
 const fields = [
   { name: 'id', type: 'BIGINT', key: true },

@@ -1,6 +1,6 @@
 import type { ChartSpec, ChartType, Encoding, ResultColumn } from '../../api/types.ts';
 import { typeKind } from '../../ui/format.ts';
-import type { Aggregate } from './question.ts';
+import type { Aggregate } from './builderQuery.ts';
 
 /** The columns of a result, classified by their role in a chart. */
 export interface ResultShape {

@@ -1,7 +1,7 @@
 import type { TableInfo } from '../../api/types.ts';
 import { bytes, exact, formatCell, typeKind } from '../../ui/format.ts';
 import { Key } from '../../ui/icons.ts';
-import { Description } from './Described.tsx';
+import { Description } from './Description.tsx';
 
 /** Formats a column bound. Timestamps are abbreviated; the Files tab shows exact values. */
 const bound = (text: string, type: string) =>

@@ -6,7 +6,7 @@ import type { Lineage as LineageInfo, TableInfo } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { objectPath } from '../shell/places.ts';
+import { objectPath } from '../shell/sections.ts';
 import {
   columnLineage,
   lineageGraph,

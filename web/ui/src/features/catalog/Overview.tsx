@@ -3,9 +3,9 @@ import type { TableInfo } from '../../api/types.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { bytes, dateTime, exact } from '../../ui/format.ts';
 import { LayoutDashboard, NotebookPen } from '../../ui/icons.ts';
-import { objectPath } from '../shell/places.ts';
+import { objectPath } from '../shell/sections.ts';
 import { Columns } from './Columns.tsx';
-import { Description } from './Described.tsx';
+import { Description } from './Description.tsx';
 import { Snapshots } from './Snapshots.tsx';
 
 /** The overview tab of a table: columns on the left; size, snapshots and dependents on the right. */

@@ -6,7 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ago, exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Sql } from '../../ui/Sql.tsx';
-import { objectPath } from '../shell/places.ts';
+import { objectPath } from '../shell/sections.ts';
 
 const times = (count: number) => (count === 1 ? 'once' : `${exact(count)} times`);
 

@@ -4,7 +4,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
 import { appearanceOf, shapeOf, suggestKind } from '../builder/kinds.ts';
-import { useAddToDashboard, useDashboards } from '../builder/save.ts';
+import { useAddToDashboard, useDashboards } from '../dashboard-model/save.ts';
 import { useSession } from '../session/session.ts';
 import type { RunResult } from './runs.ts';
 

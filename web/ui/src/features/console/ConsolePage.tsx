@@ -8,7 +8,7 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { FileText, History, Plus, X } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { useSession } from '../session/session.ts';
-import type { EditorHandle } from './Editor.tsx';
+import type { EditorHandle } from '../editor/Editor.tsx';
 import { HistoryList } from './HistoryList.tsx';
 import { SavedQueries } from './SavedQueries.tsx';
 import { SchemaTree } from './SchemaTree.tsx';

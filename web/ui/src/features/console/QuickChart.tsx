@@ -13,7 +13,7 @@ const IMAGE_FORMATS = ['PNG', 'SVG'] as const;
 
 /** Saves the chart as an image. The export code is loaded on first use. */
 const save = async (type: (typeof IMAGE_FORMATS)[number], chart: ChartSpec, data: ResultData) =>
-  (await import('../charts/files.ts')).saveChart(type, chart, data);
+  (await import('../charts/download.ts')).saveChart(type, chart, data);
 
 /** Suggests a chart: a line for a time column, bars for a category, a scatter plot for two numbers. */
 export function suggestChart(columns: ResultColumn[]): { type: ChartType; x: string; y: string } | null {

@@ -14,7 +14,7 @@ import { QueryProfile } from '../queries/QueryProfile.tsx';
 import { ExportMenu } from './ExportMenu.tsx';
 import { delimited } from './export.ts';
 import { HistoryList } from './HistoryList.tsx';
-import { progressAnnouncement, progressLabels } from './progress.ts';
+import { progressAnnouncement, progressLabels } from '../queries/progress.ts';
 import { isRunning, type Run, type RunResult } from './runs.ts';
 import { stillContains } from './statements.ts';
 

@@ -6,7 +6,7 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleAlert, CircleCheck, Play } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { ClusterSelect } from './ClusterSelect.tsx';
-import type { EditorHandle } from './Editor.tsx';
+import type { EditorHandle } from '../editor/Editor.tsx';
 import { Results } from './Results.tsx';
 import { cancelRun, isRunning, startRun, useRun } from './runs.ts';
 import { SaveQuery } from './SaveQuery.tsx';
@@ -14,7 +14,7 @@ import { statementsOf } from './statements.ts';
 import type { QueryTab } from './tabs.ts';
 import { type Description, useDescription } from './useDescription.ts';
 
-const Editor = lazy(() => import('./Editor.tsx').then((m) => ({ default: m.Editor })));
+const Editor = lazy(() => import('../editor/Editor.tsx').then((m) => ({ default: m.Editor })));
 
 const ROW_LIMITS = [1000, 10_000, 100_000, 1_000_000];
 const WIDE = '(min-width: 1200px)';

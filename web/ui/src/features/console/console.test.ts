@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Catalog, QueryStatus } from '../../api/types.ts';
 import { delimited, field } from './export.ts';
 import { recentStatements } from './HistoryList.tsx';
-import { progressLabels } from './progress.ts';
+import { progressLabels } from '../queries/progress.ts';
 import { suggestChart } from './QuickChart.tsx';
 import { visibleNodes } from './SchemaTree.tsx';
 import singleStatements from './singleStatements.json';

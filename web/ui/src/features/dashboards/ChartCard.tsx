@@ -30,7 +30,7 @@ async function saveAs(
   data: ChartData,
   context: ChartContext,
 ) {
-  const files = await import('../charts/files.ts');
+  const files = await import('../charts/download.ts');
   if (type === 'CSV' || type === 'Excel')
     files.saveRows(type, chart, await loadRowsFile(type, chart, context));
   else await files.saveChart(type, chart, data);

@@ -22,10 +22,10 @@ import { saveFile } from '../../ui/saveFile.ts';
 import { choicesFor, readUrlState } from './urlState.ts';
 import { useDownload } from './useDownload.tsx';
 
-const YamlDialog = lazy(() => import('../builder/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog })));
+const YamlDialog = lazy(() => import('../resources/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog })));
 const ShareDialog = lazy(() => import('./ShareDialog.tsx').then((m) => ({ default: m.ShareDialog })));
 const DashboardVersions = lazy(() =>
-  import('../builder/DashboardVersions.tsx').then((m) => ({ default: m.DashboardVersions })),
+  import('./DashboardVersions.tsx').then((m) => ({ default: m.DashboardVersions })),
 );
 
 /** The actions on a dashboard: edit, copy, share, export and delete. */

@@ -8,9 +8,9 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleCheck, Plus, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { FavoriteStar } from './FavouriteStar.tsx';
+import { FavoriteStar } from './FavoriteStar.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
-import { ImportButton } from './UploadButton.tsx';
+import { ImportButton } from './ImportButton.tsx';
 import './dashboards.css';
 
 /** Whether a dashboard is in a folder or one of its subfolders. */

@@ -7,7 +7,7 @@ import { Popover } from '../../ui/Popover.tsx';
 import type { Freshness } from './freshness.ts';
 import { type Choices, isSet } from './urlState.ts';
 import { ValuesFilter } from './ValuesFilter.tsx';
-import { choiceText } from './words.ts';
+import { choiceText } from './filterLabels.ts';
 
 const RangeFilter = lazy(() => import('./pickers.tsx').then((m) => ({ default: m.RangeFilter })));
 

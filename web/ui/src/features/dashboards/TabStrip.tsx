@@ -1,7 +1,7 @@
 import { useSearchParams } from 'wouter';
 import type { DashboardSpec } from '../../api/types.ts';
 import { Tabs } from '../../ui/Tabs.tsx';
-import { tabOf } from './layout.ts';
+import { tabOf } from '../dashboard-model/layout.ts';
 
 /** Returns the tab in the URL, or else the first tab. */
 export function useTab(spec: DashboardSpec): string {

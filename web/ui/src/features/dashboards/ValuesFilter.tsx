@@ -5,7 +5,7 @@ import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { valueLabel } from './words.ts';
+import { valueLabel } from './filterLabels.ts';
 
 interface ValuesFilterProps {
   slug: string;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartData, ChartSpec, FilterSpec } from '../../api/types.ts';
-import { choiceOfMark } from './cross.ts';
+import { choiceOfMark } from './crossFilter.ts';
 import { steps } from './DetailsPanel.tsx';
-import { dayOf, isDay } from './days.ts';
+import { dayOf, isDay } from './relativeDates.ts';
 import { filteredSql } from './filteredSql.ts';
 import { summarizeFreshness } from './freshness.ts';
-import { completeLayout } from './layout.ts';
+import { completeLayout } from '../dashboard-model/layout.ts';
 import { choicesFor, readUrlState, writeChoice } from './urlState.ts';
-import { tablesRead } from './useNewData.ts';
-import { choiceText, describeChoices } from './words.ts';
+import { tablesRead } from './useReloadOnNewData.ts';
+import { choiceText, describeChoices } from './filterLabels.ts';
 
 const origin: FilterSpec = { name: 'origin', title: 'Origin', type: 'Values', targets: [] };
 const distance: FilterSpec = {

@@ -7,7 +7,7 @@ import { AntTheme } from '../../ui/AntTheme.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { dayOf, PERIODS, periodOf } from './days.ts';
+import { dayOf, PERIODS, periodOf } from './relativeDates.ts';
 
 const DAY = 'YYYY-MM-DD';
 /** The first format is used for display; all are accepted as input. */

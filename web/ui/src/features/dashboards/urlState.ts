@@ -1,5 +1,5 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
-import { dayOf, isDay } from './days.ts';
+import { dayOf, isDay } from './relativeDates.ts';
 
 export type Choices = Record<string, FilterChoice>;
 

@@ -8,7 +8,7 @@ import { ago, dateTime } from '../../ui/format.ts';
 import { CircleCheck, LayoutDashboard, NotebookPen, Table, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { useSession } from '../session/session.ts';
-import { objectPath } from '../shell/places.ts';
+import { objectPath } from '../shell/sections.ts';
 import './home.css';
 
 const ICONS: Record<string, typeof Table> = { dashboard: LayoutDashboard, notebook: NotebookPen };

@@ -24,7 +24,7 @@ import { Menu } from '../../ui/Menu.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
 import { useOpenJob } from '../console/openJob.ts';
-import { progressLabels } from '../console/progress.ts';
+import { progressLabels } from '../queries/progress.ts';
 import { useSession } from '../session/session.ts';
 import { failureOfRun } from './background.ts';
 import { CellComments } from './CellComments.tsx';
@@ -32,10 +32,10 @@ import type { Point } from './CodeEditor.tsx';
 import { openThreads, type Thread } from './comments.ts';
 import { dragHandle, dropTarget } from './drag.ts';
 import { cellTitle, textOf } from './notebook.ts';
-import type { Collaborator } from './people.ts';
+import type { Collaborator } from './collaborators.ts';
 import { ResultChart } from './ResultChart.tsx';
 import { type CellResult, cancelCell, isStale, resultOf, useProgress, useResult } from './results.ts';
-import { OpenDraft } from './useDraft.ts';
+import { OpenDraft } from './useNotebookDraft.ts';
 
 const CodeEditor = lazy(() => import('./CodeEditor.tsx').then((m) => ({ default: m.CodeEditor })));
 

@@ -8,9 +8,9 @@ import type { Text } from 'yjs';
 import type { WeirError } from '../../api/client.ts';
 import type { Catalog, NotebookSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
-import { createEditor, editorTheme, setCatalog, showError } from '../console/editorSetup.ts';
+import { createEditor, editorTheme, setCatalog, showError } from '../editor/editorSetup.ts';
 import { CELL_CHARACTERS_MAX, characterCount, NOTEBOOK_CHARACTERS_MAX } from './notebook.ts';
-import { OpenDraft } from './useDraft.ts';
+import { OpenDraft } from './useNotebookDraft.ts';
 
 /** The screen position of the click that started editing. */
 export interface Point {

@@ -6,7 +6,7 @@ import { dateTime, timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
 import type { DraftState, NotebookDraft } from './draft.ts';
 import { NotebookMenu } from './NotebookMenu.tsx';
-import { type Collaborator, initialsOf } from './people.ts';
+import { type Collaborator, initialsOf } from './collaborators.ts';
 
 /** The draft of a notebook and its current state. */
 export interface DraftHandle {

@@ -13,10 +13,10 @@ import { NotebookShare } from './NotebookShare.tsx';
 import { resourceOf } from './notebook.ts';
 import { resultOf } from './results.ts';
 import { createNotebook } from './store.ts';
-import { notebookKey } from './useDraft.ts';
+import { notebookKey } from './useNotebookDraft.ts';
 
 const YamlDialog = lazy(() =>
-  import('../builder/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog<Notebook> })),
+  import('../resources/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog<Notebook> })),
 );
 
 const NotebookVersions = lazy(() =>
@@ -46,7 +46,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
     onSuccess: (saved) => navigate(`/n/${encodeURIComponent(saved)}`),
   });
   const download = async (kind: 'md' | 'ipynb') => {
-    const { toJupyter, toMarkdown } = await import('./exchange.ts');
+    const { toJupyter, toMarkdown } = await import('./importExport.ts');
     const write = kind === 'md' ? toMarkdown : toJupyter;
     const text = write(spec, (cell) => resultOf(client, slug, cell));
     saveFile(

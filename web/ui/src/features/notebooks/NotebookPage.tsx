@@ -30,9 +30,9 @@ import {
   withValues,
 } from './notebook.ts';
 import { newParameter, Parameters } from './Parameters.tsx';
-import type { Collaborator } from './people.ts';
+import type { Collaborator } from './collaborators.ts';
 import { useRunner, useStoredResults } from './results.ts';
-import { notebookKey, OpenDraft, useNotebookDraft } from './useDraft.ts';
+import { notebookKey, OpenDraft, useNotebookDraft } from './useNotebookDraft.ts';
 import '../builder/builder.css';
 import '../builder/editor.css';
 import './notebooks.css';

@@ -5,7 +5,7 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { RoleGrants } from '../sharing/RoleGrants.tsx';
 import { useCanShare } from '../sharing/roles.ts';
 import { resourceOf } from './notebook.ts';
-import { notebookKey } from './useDraft.ts';
+import { notebookKey } from './useNotebookDraft.ts';
 
 interface NotebookShareProps {
   notebook: NotebookAnswer;

@@ -1,6 +1,6 @@
 import { listNotebookVersions, loadNotebookVersion } from '../../api/index.ts';
 import type { NotebookAnswer, NotebookSpec } from '../../api/types.ts';
-import { VersionsDialog } from '../builder/VersionsDialog.tsx';
+import { VersionsDialog } from '../resources/VersionsDialog.tsx';
 import { changesBetween } from './notebook.ts';
 
 interface NotebookVersionsProps {

@@ -9,7 +9,7 @@ import { WeirError } from '../../api/client.ts';
 import type { CellProgress, ErrorDetail, NotebookSpec } from '../../api/types.ts';
 import { NotebookDocument } from './document.ts';
 import { merge } from './merge.ts';
-import { type Collaborator, collaboratorsIn, presenceStyle } from './people.ts';
+import { type Collaborator, collaboratorsIn, presenceStyle } from './collaborators.ts';
 import { splitUpdate } from './splitUpdate.ts';
 
 const RETRY_MILLIS = 200;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fromJupyter } from './exchange.ts';
+import { fromJupyter } from './importExport.ts';
 
 const imported = (sources: string[], tables: string[] = []) =>
   fromJupyter(JSON.stringify({ cells: sources.map((source) => ({ cell_type: 'code', source })) }), tables);

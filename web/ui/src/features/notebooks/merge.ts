@@ -1,5 +1,5 @@
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { isSame, uniqueName } from '../builder/draft.ts';
+import { isSame, uniqueName } from '../dashboard-model/spec.ts';
 import { textOf, withChartsBelowQueries, withText } from './notebook.ts';
 
 /** A text edit: the characters from `from` to `to` are replaced with `insert`. */

@@ -1,5 +1,5 @@
 import type { Notebook, NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { changesOf, isSame, metadataOf, nameFrom, uniqueName } from '../builder/draft.ts';
+import { changesOf, isSame, metadataOf, nameFrom, uniqueName } from '../dashboard-model/spec.ts';
 
 /** These limits match the server's. */
 export const CELLS_MAX = 1000;

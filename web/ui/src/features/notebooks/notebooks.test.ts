@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { WeirError } from '../../api/client.ts';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { mentionAt, splitMentions, threadsOf } from './comments.ts';
-import { fromJupyter, toJupyter, toMarkdown } from './exchange.ts';
+import { fromJupyter, toJupyter, toMarkdown } from './importExport.ts';
 import { merge, mergeText } from './merge.ts';
 import {
   addCell,

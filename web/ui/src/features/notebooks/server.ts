@@ -1,4 +1,4 @@
-import './surroundings.ts';
+import './polyfills.ts';
 import * as Y from 'yjs';
 import type { NotebookSpec } from '../../api/types.ts';
 import { NotebookDocument } from './document.ts';

@@ -1,10 +1,10 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { listNotebooks, loadCatalog, saveNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookSpec } from '../../api/types.ts';
-import { nameFrom } from '../builder/draft.ts';
-import { createUnique, warehouseName } from '../builder/save.ts';
+import { nameFrom } from '../dashboard-model/spec.ts';
+import { createUnique, warehouseName } from '../dashboard-model/save.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
-import { notebookKey } from './useDraft.ts';
+import { notebookKey } from './useNotebookDraft.ts';
 
 /** Parsing a larger file would freeze the page; its size is mostly outputs, which are ignored. */
 const FILE_MB_MAX = 100;
@@ -36,11 +36,11 @@ export async function importNotebook(client: QueryClient, file: File): Promise<s
   }
   const text = await file.text();
   if (!/\.ipynb$/i.test(file.name)) {
-    const { fromYaml } = await import('../builder/yaml.ts');
+    const { fromYaml } = await import('../resources/yaml.ts');
     const { spec } = fromYaml<Notebook>(text, 'Notebook');
     return createNotebook(client, spec);
   }
-  const { fromJupyter } = await import('./exchange.ts');
+  const { fromJupyter } = await import('./importExport.ts');
   const title = file.name.replace(/\.ipynb$/i, '').slice(0, 200);
   const { namespaces } = await loadCatalog();
   const tables = namespaces.find(({ name }) => name === 'default')?.tables.map(({ name }) => name);

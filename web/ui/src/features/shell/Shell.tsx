@@ -3,9 +3,9 @@ import { useLocation } from 'wouter';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { MenuIcon } from '../../ui/icons.ts';
-import { ShortcutsDialog } from './KeysHelp.tsx';
-import { CommandPalette } from './Palette.tsx';
-import { SECTIONS, sectionOf } from './places.ts';
+import { ShortcutsDialog } from './ShortcutsDialog.tsx';
+import { CommandPalette } from './CommandPalette.tsx';
+import { SECTIONS, sectionOf } from './sections.ts';
 import { SideBar } from './SideBar.tsx';
 import './shell.css';
 

@@ -4,7 +4,7 @@ import { loadHome, signOut } from '../../api/index.ts';
 import { LayoutDashboard, LogOut, NotebookPen, PanelLeft, Search, Table } from '../../ui/icons.ts';
 import { Logo } from '../../ui/Logo.tsx';
 import { useSession } from '../session/session.ts';
-import { objectPath, SECTIONS, sectionOf } from './places.ts';
+import { objectPath, SECTIONS, sectionOf } from './sections.ts';
 import { ThemeMenu } from './ThemeMenu.tsx';
 
 interface SideBarProps {

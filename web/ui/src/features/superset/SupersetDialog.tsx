@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { cacheSavedDashboard, createDashboard, warehouseName } from '../builder/save.ts';
+import { cacheSavedDashboard, createDashboard, warehouseName } from '../dashboard-model/save.ts';
 import { readArchive } from './archive.ts';
 import '../builder/editor.css';
 import './superset.css';

@@ -2,7 +2,7 @@ import { WeirError } from '../../api/client.ts';
 import { checkDashboard, describeStatement } from '../../api/index.ts';
 import { runStatement } from '../../api/run.ts';
 import type { DashboardSpec } from '../../api/types.ts';
-import { resourceOf } from '../builder/draft.ts';
+import { resourceOf } from '../dashboard-model/spec.ts';
 import type { Archive, Fields } from './archive.ts';
 import { type Converted, convert, type Findings, noFindings } from './convert.ts';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { bytes } from '../../ui/format.ts';
-import { progressAnnouncement, progressLabels } from '../console/progress.ts';
+import { progressAnnouncement, progressLabels } from '../queries/progress.ts';
 import type { Progress } from './load.ts';
 
 interface LoadProgressProps {

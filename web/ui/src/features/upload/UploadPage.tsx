@@ -11,7 +11,7 @@ import { FileRows } from './FileRows.tsx';
 import { LoadedNote } from './LoadedNote.tsx';
 import { LoadProgress } from './LoadProgress.tsx';
 import type { Loaded } from './load.ts';
-import { NoPreview } from './NotLookedInto.tsx';
+import { NoPreview } from './NoPreview.tsx';
 import { failureFrom, OptionFields } from './OptionFields.tsx';
 import { FORMAT_OPTIONS, LOAD_OPTIONS, optionsFor } from './options.ts';
 import {
@@ -23,7 +23,7 @@ import {
   requestOf,
   type Target,
 } from './plan.ts';
-import { FileNotes } from './Remarks.tsx';
+import { FileNotes } from './FileNotes.tsx';
 import { TargetFields } from './TargetFields.tsx';
 import { useLoad } from './useLoad.ts';
 

@@ -1,6 +1,6 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { planChart } from '../charts/plan.ts';
-import { layoutOn } from '../dashboards/layout.ts';
+import { layoutOn } from '../dashboard-model/layout.ts';
 import {
   type ChartRows,
   cardSvg,
@@ -13,7 +13,7 @@ import {
   textHeight,
   textSvg,
 } from './card.ts';
-import { text, truncate } from './svg.ts';
+import { text, truncate } from '../charts/svgText.ts';
 import { columnsOf } from './table.ts';
 
 /** A4 landscape, at a width that matches a dashboard on a typical screen. */

@@ -3,7 +3,7 @@ import { SVGRenderer } from 'echarts/renderers';
 import type { ChartSpec } from '../../api/types.ts';
 import { saveFile } from '../../ui/saveFile.ts';
 import { tokensOf } from '../../ui/theme.ts';
-import { noticeLines, noticesHeight, noticesSvg } from '../pictures/notices.ts';
+import { noticeLines, noticesHeight, noticesSvg } from './svgNotices.ts';
 import { buildOption, loadEngine } from './build.ts';
 import type { ResultData } from './data.ts';
 import { escapeHtml, FONT } from './option.ts';

@@ -6,14 +6,14 @@ import { polyline } from '../../ui/polyline.ts';
 import tokens from '../../ui/tokens.json';
 import { buildOption, usesECharts } from '../charts/build.ts';
 import { encoded, measureText, numberAt, type ResultData } from '../charts/data.ts';
-import { caption, downsample, splitUnit, trendOf } from '../charts/figure.ts';
+import { caption, downsample, splitUnit, trendOf } from '../charts/bigNumberText.ts';
 import '../charts/engine.ts';
 import '../charts/mapEngine.ts';
 import '../charts/moreEngine.ts';
 import { pivotHeaders } from '../charts/pivot.ts';
 import { type ChartPlan, planChart } from '../charts/plan.ts';
-import { noticeLines, noticesHeight, noticesSvg } from './notices.ts';
-import { text, textWidth, truncate, wrap } from './svg.ts';
+import { noticeLines, noticesHeight, noticesSvg } from '../charts/svgNotices.ts';
+import { text, textWidth, truncate, wrap } from '../charts/svgText.ts';
 import { columnsOf, columnsThatFit, HEAD_PX, ROW_PX, tableSvg } from './table.ts';
 
 use([SVGRenderer]);

@@ -1,6 +1,6 @@
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { dateTime, exact, formatCell } from '../../ui/format.ts';
-import { nameFrom, uniqueName } from '../builder/draft.ts';
+import { nameFrom, uniqueName } from '../dashboard-model/spec.ts';
 import type { ResultData } from '../charts/data.ts';
 import { JupyterSession, type Magic, parseMagic } from './jupyterSession.ts';
 import {

@@ -1,5 +1,5 @@
 import type { ChartSpec, Dashboard, DashboardSpec, LayoutItem } from '../../api/types.ts';
-import { chartsOn, layoutOn } from '../dashboards/layout.ts';
+import { chartsOn, layoutOn } from './layout.ts';
 
 const NAME_MAX = 63;
 

@@ -9,8 +9,8 @@ import {
   suggestKind,
   unencoded,
 } from './kinds.ts';
-import { type BuilderQuery, CYCLES, columnNames, parseBuilderQuery, sqlOf, titleOf } from './question.ts';
-import { columnsOf, type KnownField, LIMIT, numbersOf } from './start.ts';
+import { type BuilderQuery, CYCLES, columnNames, parseBuilderQuery, sqlOf, titleOf } from './builderQuery.ts';
+import { columnsOf, type KnownField, LIMIT, numbersOf } from './defaults.ts';
 
 /** The default row limit of a treemap with two groups. */
 const TREEMAP_LIMIT = 100;

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { DashboardSpec } from '../../api/types.ts';
-import { isSame } from './draft.ts';
-import { compacted } from './moves.ts';
+import { isSame } from '../dashboard-model/spec.ts';
+import { compacted } from './gridLayout.ts';
 
 const STEPS_MAX = 100;
 const KEY = 'weir.draft';

@@ -1,9 +1,9 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { listDashboardVersions, loadDashboardVersion, saveDashboard } from '../../api/index.ts';
 import type { DashboardAnswer } from '../../api/types.ts';
-import { changesBetween, resourceOf } from './draft.ts';
-import { cacheSavedDashboard } from './save.ts';
-import { VersionsDialog } from './VersionsDialog.tsx';
+import { changesBetween, resourceOf } from '../dashboard-model/spec.ts';
+import { cacheSavedDashboard } from '../dashboard-model/save.ts';
+import { VersionsDialog } from '../resources/VersionsDialog.tsx';
 
 export function DashboardVersions({
   dashboard: { slug, resource, version, editable },

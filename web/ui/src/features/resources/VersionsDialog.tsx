@@ -5,10 +5,10 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ago, dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { Changes } from './Changes.tsx';
+import { Changes } from './ChangeList.tsx';
 import { YamlDialog } from './YamlDialog.tsx';
 import type { Resource } from './yaml.ts';
-import './editor.css';
+import '../builder/editor.css';
 
 /** The versioned resource (a dashboard or notebook) and the operations on its history. */
 interface VersionsDialogProps<R extends Resource> {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
-import { addChart } from './draft.ts';
+import { addChart } from '../dashboard-model/spec.ts';
 import { type ChartKind, KINDS } from './kinds.ts';
-import { compacted } from './moves.ts';
-import type { BuilderQuery } from './question.ts';
-import { builderQueryOf, queryForKind, withQuery } from './questionChart.ts';
+import { compacted } from './gridLayout.ts';
+import type { BuilderQuery } from './builderQuery.ts';
+import { builderQueryOf, queryForKind, withQuery } from './queryChart.ts';
 
 const fields = ['city', 'item', 'size'].map((name) => ({ name, type: 'VARCHAR' }));
 const query: BuilderQuery = {

@@ -1,5 +1,5 @@
 import { setPlatformAPI } from 'echarts/core';
-import { escapeHtml, FONT } from '../charts/option.ts';
+import { escapeHtml, FONT } from './option.ts';
 
 /** Returns the width of a string in pixels. */
 export type Measure = (text: string, size: number, bold: boolean) => number;

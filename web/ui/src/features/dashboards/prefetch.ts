@@ -1,6 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { loadDashboard } from '../../api/index.ts';
-import { chartsOn, tabOf } from './layout.ts';
+import { chartsOn, tabOf } from '../dashboard-model/layout.ts';
 import { readUrlState } from './urlState.ts';
 import { chartQuery } from './useChartData.ts';
 

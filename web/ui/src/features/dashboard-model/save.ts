@@ -2,9 +2,9 @@ import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-quer
 import { WeirError } from '../../api/client.ts';
 import { listDashboards, loadDashboard, saveDashboard } from '../../api/index.ts';
 import type { ChartSpec, DashboardAnswer, DashboardSpec } from '../../api/types.ts';
-import { dashboardKey } from '../dashboards/ahead.ts';
-import { tabOf } from '../dashboards/layout.ts';
-import { addChart, emptySpec, nameFrom, resourceOf, uniqueName } from './draft.ts';
+import { dashboardKey } from '../dashboards/prefetch.ts';
+import { tabOf } from './layout.ts';
+import { addChart, emptySpec, nameFrom, resourceOf, uniqueName } from './spec.ts';
 
 const ATTEMPTS_MAX = 20;
 /** The Warehouse name in standalone mode. In a cluster, the name is read from an existing dashboard. */
@@ -87,7 +87,7 @@ export async function importDashboard(
   text: string,
   overwrite: boolean,
 ): Promise<string> {
-  const { fromYaml } = await import('./yaml.ts');
+  const { fromYaml } = await import('../resources/yaml.ts');
   const { metadata, spec } = fromYaml(text);
   const namespace = metadata.namespace ?? 'default';
   const slug = namespace === 'default' ? metadata.name : `${namespace}~${metadata.name}`;

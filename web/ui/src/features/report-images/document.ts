@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
 import { type ChartRows, rowsIn } from './card.ts';
 import { CONTENT, GAP, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest, ROW } from './pages.ts';
-import { textWidth } from './svg.ts';
+import { textWidth } from '../charts/svgText.ts';
 import { columnsOf } from './table.ts';
 
 /** The most rows of a dashboard table that the appendix pages show. */

@@ -10,8 +10,8 @@ import {
   type Group,
   type Measure,
   type Order,
-} from './question.ts';
-import { groupFor, type KnownField, numbersOf } from './start.ts';
+} from './builderQuery.ts';
+import { groupFor, type KnownField, numbersOf } from './defaults.ts';
 
 const AGGREGATE_LABELS: Record<Aggregate, string> = {
   count: 'Row count',

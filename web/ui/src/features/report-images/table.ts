@@ -4,7 +4,7 @@ import type { Tokens } from '../../ui/theme.ts';
 import type { ResultData } from '../charts/data.ts';
 import { pivot } from '../charts/pivot.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
-import { round, text, textWidth, truncate } from './svg.ts';
+import { round, text, textWidth, truncate } from '../charts/svgText.ts';
 
 export const HEAD_PX = 28;
 export const ROW_PX = 24;

@@ -17,7 +17,7 @@ import {
   Terminal,
 } from '../../ui/icons.ts';
 import { chooseTheme, useTheme } from '../../ui/theme.ts';
-import { objectPath, SECTIONS } from './places.ts';
+import { objectPath, SECTIONS } from './sections.ts';
 
 interface Entry {
   id: string;

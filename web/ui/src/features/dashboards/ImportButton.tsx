@@ -18,7 +18,7 @@ export function ImportButton() {
   const [, navigate] = useLocation();
   const store = useMutation({
     mutationFn: async ({ file, overwrite }: { file: File; overwrite: boolean }) => {
-      const { importDashboard } = await import('../builder/save.ts');
+      const { importDashboard } = await import('../dashboard-model/save.ts');
       return importDashboard(client, await file.text(), overwrite);
     },
     onSuccess: (slug) => navigate(`/d/${encodeURIComponent(slug)}`),

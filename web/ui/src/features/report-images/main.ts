@@ -2,7 +2,7 @@
 import './intl.ts';
 import { documentOf } from './document.ts';
 import type { RenderRequest } from './pages.ts';
-import { type Measure, measureWith } from './svg.ts';
+import { type Measure, measureWith } from '../charts/svgText.ts';
 
 declare global {
   /** The entry point for the Java server: takes a `RenderRequest` as JSON and returns the pages as JSON. */

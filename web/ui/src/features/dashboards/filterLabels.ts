@@ -1,6 +1,6 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { dataTime, exact, toTime } from '../../ui/format.ts';
-import { dayOf, periodOf } from './days.ts';
+import { dayOf, periodOf } from './relativeDates.ts';
 import { type Choices, isSet } from './urlState.ts';
 
 const NAMES_SHOWN = 3;

@@ -1,5 +1,5 @@
 import type { Tokens } from '../../ui/theme.ts';
-import { text, wrap } from './svg.ts';
+import { text, wrap } from './svgText.ts';
 
 const SIZE = 11;
 const LINE_PX = 14;
