@@ -24,7 +24,7 @@ describe('load budget of a dashboard with a cold cache', () => {
     const script = sizes.filter((s) => s.type === 'script').reduce((sum, s) => sum + s.bytes, 0);
     // Log the time without asserting it, because it depends on the machine's load.
     console.log(
-      `${requests.length} requests, ${Math.round(script / 1000)} kB of script, all drawn ${Math.round(rendered)} ms after navigation`,
+      `${requests.length} requests, ${Math.round(script / 1000)} kB of script, all rendered ${Math.round(rendered)} ms after navigation`,
     );
     assert.ok(
       requests.length <= REQUESTS_MAX,

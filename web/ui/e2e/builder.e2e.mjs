@@ -20,11 +20,11 @@ describe('a dashboard built in the browser', () => {
 
   test('is three clicks from an open table', async () => {
     const page = await open('/catalog/default/flights');
-    await page.getByRole('link', { name: 'Make a chart' }).click();
+    await page.getByRole('link', { name: 'Create chart' }).click();
     await rendered(page);
     await screenshot(page, 'builder-light');
     await button(page, 'Save to dashboard').click();
-    await page.getByLabel('Its title').fill(title);
+    await page.getByLabel('Title', { exact: true }).fill(title);
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${slug}`);
     await allRendered(page);
@@ -43,7 +43,7 @@ describe('a dashboard built in the browser', () => {
     await page.getByRole('cell', { name: 'ORD' }).waitFor();
     await rendered(page);
     await screenshot(page, 'builder-ranking-light');
-    await button(page, 'Add to the dashboard').click();
+    await button(page, 'Add to dashboard').click();
 
     await button(page, 'Filter').click();
     await page
@@ -76,10 +76,10 @@ describe('a dashboard built in the browser', () => {
     const page = await open(`/d/${slug}`);
     await allRendered(page);
     const restore = async (choose) => {
-      await button(page, 'Menu of this dashboard').click();
+      await button(page, 'Dashboard menu').click();
       await page.getByRole('menuitem', { name: 'Versions' }).click();
       await choose(page.getByRole('list', { name: 'Saved versions' }).getByRole('button')).click();
-      await page.getByText(/^Since version/).waitFor();
+      await page.getByText(/^Changes since version/).waitFor();
       await screenshot(page, 'versions-light');
       await button(page, 'Restore this version').click();
       await page.getByRole('dialog').waitFor({ state: 'detached' });
@@ -97,29 +97,29 @@ describe('a dashboard built in the browser', () => {
 
   test('resolves a conflict when two users save it', async () => {
     const page = await open(`/d/${slug}/edit`);
-    await page.getByLabel('Title of the dashboard').fill(`${title}!`);
+    await page.getByLabel('Dashboard title').fill(`${title}!`);
     const { resource } = await (await api(slug)).json();
-    resource.spec.description = 'By somebody else.';
+    resource.spec.description = 'By another user.';
     assert.equal((await api(slug, { method: 'PUT', body: JSON.stringify(resource) })).status, 200);
     await button(page, 'Save').click();
-    const dialog = page.getByRole('dialog', { name: /Somebody else/ });
-    await dialog.getByText(/The title is/).waitFor();
+    const dialog = page.getByRole('dialog', { name: /Another user/ });
+    await dialog.getByText(/The title was changed/).waitFor();
     await screenshot(page, 'conflict-light');
-    await dialog.getByRole('button', { name: 'Save mine over theirs' }).click();
+    await dialog.getByRole('button', { name: 'Overwrite' }).click();
     await page.waitForURL(`${url}/d/${slug}`);
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
   });
 
   test('restores unsaved changes after the page is closed', async () => {
     const page = await open(`/d/${slug}/edit`);
-    await page.getByLabel('Title of the dashboard').fill('Not saved');
+    await page.getByLabel('Dashboard title').fill('Not saved');
     page.on('dialog', (dialog) => dialog.accept());
     await page.reload();
-    await page.getByText(/were not saved yet/).waitFor();
-    assert.equal(await page.getByLabel('Title of the dashboard').inputValue(), 'Not saved');
-    await button(page, 'Drop them').click();
+    await page.getByText(/Restored your unsaved changes/).waitFor();
+    assert.equal(await page.getByLabel('Dashboard title').inputValue(), 'Not saved');
+    await button(page, 'Discard changes').click();
     await page.waitForFunction(
-      (text) => document.querySelector('[aria-label="Title of the dashboard"]').value === text,
+      (text) => document.querySelector('[aria-label="Dashboard title"]').value === text,
       `${title}!`,
     );
   });
@@ -127,13 +127,13 @@ describe('a dashboard built in the browser', () => {
   test('round-trips through YAML', async () => {
     const page = await open(`/d/${slug}`);
     await allRendered(page);
-    await button(page, 'Menu of this dashboard').click();
+    await button(page, 'Dashboard menu').click();
     await page.getByRole('menuitem', { name: 'YAML' }).click();
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
     const text = readFileSync(await file.path(), 'utf8');
     assert.match(text, /kind: Dashboard/);
     await button(page, 'Close').click();
-    await button(page, 'Menu of this dashboard').click();
+    await button(page, 'Dashboard menu').click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     await button(page, 'Delete').click();
     await page.waitForURL(`${url}/d`);
@@ -151,7 +151,7 @@ describe('a dashboard built in the browser', () => {
     await allRendered(page);
     assert.equal(await page.getByRole('link', { name: 'Edit' }).count(), 0);
     await page.getByRole('link', { name: 'Save a copy' }).click();
-    await page.getByLabel('Title of the dashboard').waitFor();
-    assert.equal(await page.getByLabel('Title of the dashboard').inputValue(), 'On-time performance (copy)');
+    await page.getByLabel('Dashboard title').waitFor();
+    assert.equal(await page.getByLabel('Dashboard title').inputValue(), 'On-time performance (copy)');
   });
 });

@@ -121,7 +121,7 @@ describe('console', () => {
     await run(other);
     await other.locator('.ag-cell').first().waitFor();
     await other.getByRole('button', { name: 'Add to dashboard' }).click();
-    await other.getByRole('button', { name: 'A new dashboard' }).click();
+    await other.getByRole('button', { name: 'New dashboard' }).click();
     await other.getByRole('link', { name: 'Open the dashboard' }).click();
     await other.locator('.chart[data-drawn="true"]').waitFor();
     await screenshot(other, 'dashboard-from-console-light');

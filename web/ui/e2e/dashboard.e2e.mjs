@@ -52,7 +52,7 @@ describe('dashboard', () => {
 
     await card(page, 'flights').hover();
     assert.match(await download('Menu of Flights', 'Download CSV'), /3000000/);
-    assert.match(await download('Menu of this dashboard', 'Print or PDF'), /^%PDF-/);
+    assert.match(await download('Dashboard menu', 'Print or PDF'), /^%PDF-/);
   });
 
   test('uses the cache on reload, and bypasses it on refresh', async () => {
@@ -66,7 +66,7 @@ describe('dashboard', () => {
     await allRendered(page);
     await card(page, 'late-by-day').getByRole('button', { name: /Why\?/ }).click();
     const details = page.getByRole('complementary', { name: /Details of/ });
-    await details.getByText('from asking to picture').waitFor();
+    await details.getByText('from request to render').waitFor();
     assert.match(await details.innerText(), /Run[\s\S]*ms[\s\S]*snapshot \d{10,}/);
     await screenshot(page, 'dashboard-details-light');
   });
@@ -149,13 +149,13 @@ describe('dashboard', () => {
 
   test('a favorite is persisted', async () => {
     const page = await open('/d/on-time');
-    await page.getByRole('button', { name: 'Add to favourites' }).click();
+    await page.getByRole('button', { name: 'Add to favorites' }).click();
     await page
       .getByRole('navigation', { name: 'Main' })
       .getByRole('link', { name: 'On-time performance' })
       .waitFor();
-    await page.getByRole('button', { name: 'Remove from favourites' }).click();
-    await page.getByRole('button', { name: 'Add to favourites' }).waitFor();
+    await page.getByRole('button', { name: 'Remove from favorites' }).click();
+    await page.getByRole('button', { name: 'Add to favorites' }).waitFor();
   });
 
   test('the dark theme applies from the first paint', async () => {

@@ -25,7 +25,7 @@ describe('keyboard only', () => {
       await page.waitForURL(url + path);
     }
     await page.keyboard.press('[');
-    await page.getByRole('button', { name: 'Widen the left bar' }).waitFor();
+    await page.getByRole('button', { name: 'Expand the sidebar' }).waitFor();
     await page.keyboard.press('?');
     await page.getByRole('dialog', { name: 'Keyboard' }).waitFor();
     await screenshot(page, 'keys-light');

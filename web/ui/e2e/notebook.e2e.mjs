@@ -32,7 +32,7 @@ describe('a notebook edited in the browser', () => {
   test('is saved as it is typed, and a cell reads another by its name', async () => {
     const page = await open('/n');
     await button(page, 'New notebook').click();
-    await page.getByLabel('Its title').fill(title);
+    await page.getByLabel('Title', { exact: true }).fill(title);
     await button(page, 'Create').click();
     await page.waitForURL(`${url}/n/${slug}`);
 
@@ -55,10 +55,10 @@ describe('a notebook edited in the browser', () => {
     await button(last(page), 'Chart').click();
     const dialog = page.getByRole('dialog', { name: 'Chart' });
     await dialog.getByLabel('Cell').selectOption('by-airport');
-    await dialog.getByLabel('Title of the chart').fill('Flights by airport');
+    await dialog.getByLabel('Chart title').fill('Flights by airport');
     await dialog.locator('.chart[data-drawn="true"]').waitFor();
     await screenshot(page, 'notebook-chart-light');
-    await button(dialog, 'Add the chart').click();
+    await button(dialog, 'Add chart').click();
     await cell(page, 'Flights by airport').locator('.chart[data-drawn="true"]').waitFor();
 
     await button(last(page), 'Text').click();
@@ -87,20 +87,20 @@ describe('a notebook edited in the browser', () => {
   test('retains its results, and its cells move by mouse and keyboard', async () => {
     const page = await open(`/n/${slug}`, { theme: 'dark' });
     await cell(page, 'query').getByRole('cell', { name: '3,000,000' }).waitFor();
-    const [first, second, chart, labels] = await names(page);
+    const [first, second, chart, textCell] = await names(page);
     await cell(page, second).focus();
     await page.keyboard.press('Alt+ArrowUp');
     await page.waitForFunction((id) => document.querySelector('article').id === id, second);
     // The drag starts with the first move, before the page scrolls to the drop target.
-    const grip = page.locator(`#${labels} .grip`);
+    const grip = page.locator(`#${textCell} .grip`);
     await grip.hover();
     await page.mouse.down();
     await grip.hover({ position: { x: 4, y: 4 } });
     await page.locator(`#${second}`).hover({ position: { x: 240, y: 8 } });
     await page.locator(`#${second}`).hover({ position: { x: 240, y: 4 } });
     await page.mouse.up();
-    await page.waitForFunction((id) => document.querySelector('article').id === id, labels);
-    assert.deepEqual(await names(page), [labels, second, first, chart]);
+    await page.waitForFunction((id) => document.querySelector('article').id === id, textCell);
+    assert.deepEqual(await names(page), [textCell, second, first, chart]);
     await screenshot(page, 'notebook-edit-dark');
 
     // Removing a query also removes its chart, and undo restores both.
@@ -111,8 +111,8 @@ describe('a notebook edited in the browser', () => {
     await page.getByText(/Removed by-airport and 1/).waitFor();
     await button(page.locator('.toast'), 'Undo').click();
     await cell(page, 'Flights by airport').waitFor();
-    assert.deepEqual(await names(page), [labels, second, first, chart]);
-    await saved((now) => now.cells.length === 4 && now.cells[0].name === labels);
+    assert.deepEqual(await names(page), [textCell, second, first, chart]);
+    await saved((now) => now.cells.length === 4 && now.cells[0].name === textCell);
   });
 
   test('is found by a fuzzy search of its content', async () => {
@@ -136,11 +136,11 @@ describe('a notebook edited in the browser', () => {
     await write(page, 'query', 'SELECT 1 AS mine');
     const theirs = await saved((now) => now.cells.some((item) => item.sql === 'SELECT 1 AS mine'));
     theirs.spec.cells.find((item) => item.name === 'query').sql = 'SELECT 1 AS mine, 2 AS theirs';
-    theirs.spec.cells.push({ name: 'new', type: 'Text', text: 'By somebody else' });
+    theirs.spec.cells.push({ name: 'new', type: 'Text', text: 'By another user' });
     assert.equal((await api(slug, { method: 'PUT', body: JSON.stringify(theirs) })).status, 200);
     await page.keyboard.press('Home');
     await page.keyboard.type('-- me ');
-    await page.getByText('By somebody else').waitFor();
+    await page.getByText('By another user').waitFor();
     await saved((now) => now.cells.some((item) => item.sql === '-- me SELECT 1 AS mine, 2 AS theirs'));
     await page.getByRole('textbox', { name: /^SQL of query/ }).fill('x'.repeat(200_000));
     const refusal = page.getByText(/Not taken: a cell holds 100,000/);
@@ -177,7 +177,7 @@ describe('a notebook edited in the browser', () => {
     const page = await open(`/n/${slug}`);
     await button(page, 'Comment on query').click();
     await page.keyboard.type('Is that all, @adm');
-    await button(page.getByRole('list', { name: 'People' }), 'admin').waitFor();
+    await button(page.getByRole('list', { name: 'Users' }), 'admin').waitFor();
     await page.keyboard.press('Tab');
     await page.keyboard.type('?');
     await button(page, 'Comment').click();
@@ -185,7 +185,7 @@ describe('a notebook edited in the browser', () => {
     await screenshot(page, 'notebook-comments-light');
     await button(page, 'Resolve').click();
     await button(page, 'Show 1 resolved').waitFor();
-    await button(page, 'Menu of this notebook').click();
+    await button(page, 'Notebook menu').click();
     await page.getByRole('menuitem', { name: 'Versions' }).click();
     await page.getByRole('dialog', { name: 'Versions' }).getByText(/now/).first().waitFor();
     await screenshot(page, 'notebook-versions-light');
@@ -217,7 +217,7 @@ describe('a notebook edited in the browser', () => {
     await button(page, 'Run all').click();
     await page.getByRole('cell', { name: '42' }).waitFor();
     assert.equal(await page.title(), `${title} · Weir`);
-    await button(page, 'Menu of this notebook').click();
+    await button(page, 'Notebook menu').click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     await button(page, 'Delete').click();
     await page.waitForURL(`${url}/n`);
@@ -226,11 +226,11 @@ describe('a notebook edited in the browser', () => {
 
   test('is read-only if managed by a file, but can be copied', async () => {
     const page = await open('/n/evening-delays');
-    await page.getByText('read-only, kept as a file').waitFor();
+    await page.getByText('read-only, managed externally').waitFor();
     assert.equal(await page.locator('.add-cell').count(), 0);
     await button(page, 'Save a copy').click();
     await page.waitForURL(/why-are-evenings-late-copy/);
-    await page.getByLabel('Title of the notebook').waitFor();
+    await page.getByLabel('Notebook title').waitFor();
     await api(new URL(page.url()).pathname.split('/').at(-1), { method: 'DELETE' });
   });
 });

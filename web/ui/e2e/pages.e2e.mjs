@@ -59,7 +59,7 @@ describe('catalog', () => {
     await page.getByText('sky high', { exact: true }).waitFor();
     await screenshot(page, 'catalog-described-dark');
     await page.getByRole('button', { name: 'Edit delay' }).press('Enter');
-    await page.getByText('comes from a Table resource').waitFor();
+    await page.getByText('is managed by a Table resource').waitFor();
     await screenshot(page, 'catalog-describing-column-dark');
     await page.keyboard.press('Escape');
     await saveMetadata('', '');
@@ -103,8 +103,8 @@ describe('activity', () => {
     await page.keyboard.press('j');
     await page.getByRole('complementary', { name: 'Query profile' }).waitFor();
     await screenshot(page, 'activity-light');
-    await page.getByLabel('Find a query').fill('nothing matches this');
-    await page.getByText('No query matches.').waitFor();
+    await page.getByLabel('Search queries').fill('nothing matches this');
+    await page.getByText('No matching queries.').waitFor();
   });
 });
 

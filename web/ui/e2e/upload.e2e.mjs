@@ -96,7 +96,7 @@ describe('loading a file into a table', () => {
     // Both dates are ambiguous: the day could also be the month.
     await page.getByRole('alert').getByText('dateFormat=dmy').waitFor();
     await screenshot(page, 'upload-light');
-    await page.getByRole('combobox', { name: 'Dates' }).selectOption('dmy');
+    await page.getByRole('combobox', { name: 'Date format' }).selectOption('dmy');
     await page.getByRole('cell', { name: '1815-12-10' }).waitFor();
     await page.getByRole('textbox', { name: 'Name of Full name' }).fill('name');
     await page.getByRole('combobox', { name: 'Type of id' }).selectOption('VARCHAR');
@@ -117,9 +117,9 @@ describe('loading a file into a table', () => {
       .setInputFiles(csv('id,name,born\n3,Edsger,1930-05-11\n4,Alan,soon\n'));
     await page.getByRole('alert').getByText("'soon' is no DATE").waitFor();
     await screenshot(page, 'upload-narrow-dark');
-    await page.getByRole('combobox', { name: 'A row that cannot be read' }).selectOption('report');
+    await page.getByRole('combobox', { name: 'On invalid row' }).selectOption('report');
     await page.getByRole('button', { name: 'Load', exact: true }).click();
-    await page.getByText('1 row was left out').waitFor();
+    await page.getByText('1 row was rejected').waitFor();
     await page.getByRole('button', { name: 'Open the table' }).click();
     await page.getByRole('heading', { name: 'At a glance' }).waitFor();
     assert.deepEqual(await query(`SELECT count(*) FROM ${name}`), [[3]]);

@@ -87,7 +87,7 @@ describe('three users on two web servers', () => {
     // The first user creates the notebook and shares it with the role of the other two.
     const ada = await enter(url, '/n', token);
     await ada.getByRole('button', { name: 'New notebook', exact: true }).click();
-    await ada.getByLabel('Its title').fill('Together');
+    await ada.getByLabel('Title', { exact: true }).fill('Together');
     await ada.getByRole('button', { name: 'Create', exact: true }).click();
     await ada.locator('#query').waitFor();
     const { resource } = await call(url, `notebooks/${slug}`);
@@ -105,13 +105,13 @@ describe('three users on two web servers', () => {
     await ada.getByRole('img', { name: /Also here/ }).waitFor();
 
     // Each user types at the end of a different line, concurrently.
-    const write = async (page, line, labels) => {
+    const write = async (page, line, text) => {
       await page
         .locator('#notes .cm-line')
         .nth(2 * line)
         .click();
       await page.keyboard.press('End');
-      await page.keyboard.type(labels, { delay: 20 });
+      await page.keyboard.type(text, { delay: 20 });
     };
     await Promise.all(pages.map((page, i) => write(page, i, ` zeppelin${i} 😀 ภาษาไทย`)));
 
@@ -150,7 +150,7 @@ describe('three users on two web servers', () => {
     writeFileSync(process.env.WEIR_WORKER_GO, '');
 
     // All users see the run, and then its result.
-    await ben.locator('#query').getByText('admin runs it').waitFor();
+    await ben.locator('#query').getByText('Started by admin').waitFor();
     await screenshot(ben, 'notebook-background-light');
     for (const page of pages) await page.locator('#query').getByRole('columnheader', { name: 'k' }).waitFor();
     await ada.getByRole('button', { name: 'All 25,000' }).waitFor();

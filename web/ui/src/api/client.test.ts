@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { apiUrl, call, onSignedOut, parse, WeirError } from './client.ts';
 
-const response = (status: number, body: string) =>
+const respondWith = (status: number, body: string) =>
   vi.stubGlobal('fetch', async () => new Response(body, { status }));
 
 afterEach(() => vi.unstubAllGlobals());
@@ -20,7 +20,7 @@ describe('address', () => {
 
 describe('call', () => {
   it('should expose the details of an error response', async () => {
-    response(
+    respondWith(
       404,
       '{"error":{"code":"TABLE_NOT_FOUND","message":"No table x.","hint":"Did you mean y?","line":2,"column":6,"length":1}}',
     );
@@ -46,17 +46,17 @@ describe('call', () => {
   });
 
   it('should report a response that is not a Weir error', async () => {
-    response(502, '<html>Bad gateway</html>');
+    respondWith(502, '<html>Bad gateway</html>');
     await expect(call('GET /home', {})).rejects.toMatchObject({
       status: 502,
-      message: 'The server answered 502.',
+      message: 'The server returned HTTP 502.',
     });
   });
 
   it('should notify listeners of a 401', async () => {
     const reported = vi.fn();
     const stop = onSignedOut(reported);
-    response(401, '{"error":{"code":"UNAUTHENTICATED","message":"No token."}}');
+    respondWith(401, '{"error":{"code":"UNAUTHENTICATED","message":"No token."}}');
     await call('GET /home', {}).catch(() => {});
     stop();
     expect(reported).toHaveBeenCalledOnce();

@@ -28,7 +28,7 @@ it('should describe the state of a job', () => {
   expect(jobState(job({ percent: 39.6 }))).toBe('running 40 %');
   expect(jobState(job({ stopping: true }))).toBe('stopping');
   expect(jobState(job({ state: 'QUEUED', attempt: 0 }), 1)).toBe('queued');
-  expect(jobState(job({ state: 'QUEUED', attempt: 0, dueEpochMillis: 9 }), 1)).toBe('waits for its time');
-  expect(jobState(job({ state: 'QUEUED' }), 1)).toBe('tries again');
+  expect(jobState(job({ state: 'QUEUED', attempt: 0, dueEpochMillis: 9 }), 1)).toBe('scheduled');
+  expect(jobState(job({ state: 'QUEUED' }), 1)).toBe('retrying');
   expect(jobState(job({ state: 'SUCCEEDED' }))).toBe('done');
 });

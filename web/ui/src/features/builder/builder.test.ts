@@ -1,19 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
-import {
-  addChart,
-  changesBetween,
-  moveToTab,
-  nameFrom,
-  removeFilter,
-  resourceOf,
-  uniqueName,
-} from '../dashboard-model/spec.ts';
-import { appearanceOf, shapeOf, suggestKind } from './kinds.ts';
-import { layoutAfterKey } from './gridLayout.ts';
+import { addChart, changesBetween, moveToTab, removeFilter, resourceOf } from '../dashboard-model/spec.ts';
+import { nameFrom, uniqueName } from '../resources/names.ts';
+import { fromYaml, toYaml } from '../resources/yaml.ts';
 import { type BuilderQuery, columnNames, parseBuilderQuery, sqlOf, titleOf } from './builderQuery.ts';
 import { columnsOf, defaultQuery } from './defaults.ts';
-import { fromYaml, toYaml } from '../resources/yaml.ts';
+import { layoutAfterKey } from './gridLayout.ts';
+import { appearanceOf, shapeOf, suggestKind } from './kinds.ts';
 
 const fields = [
   { name: 'id', type: 'BIGINT', key: true },
@@ -147,7 +140,7 @@ describe('a draft', () => {
 
   it('should describe the differences between two versions', () => {
     const now = { ...spec, title: 'U', charts: [chart('a', { title: 'A' })] };
-    expect(changesBetween(spec, now)).toEqual(['The title is “U”', 'Chart “A” is new']);
+    expect(changesBetween(spec, now)).toEqual(['The title was changed to “U”', 'Chart “A” was added']);
     expect(changesBetween(now, { ...now, charts: [chart('a', { title: 'A', sql: 'SELECT 2' })] })).toEqual([
       'Chart “A” was changed',
     ]);
@@ -172,7 +165,7 @@ describe('a draft', () => {
     expect(full.metadata).toEqual({ name: 't', namespace: 'ops' });
     expect(full.spec.charts[0]).not.toHaveProperty('subtitle');
     expect(() => fromYaml('a: [')).toThrow(/line 1/);
-    expect(() => fromYaml('kind: Notebook')).toThrow(/no Dashboard/);
+    expect(() => fromYaml('kind: Notebook')).toThrow(/not a Dashboard/);
   });
 });
 

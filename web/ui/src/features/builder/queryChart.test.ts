@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { addChart } from '../dashboard-model/spec.ts';
-import { type ChartKind, KINDS } from './kinds.ts';
-import { compacted } from './gridLayout.ts';
 import type { BuilderQuery } from './builderQuery.ts';
+import { compacted } from './gridLayout.ts';
+import { type ChartKind, KINDS } from './kinds.ts';
 import { builderQueryOf, queryForKind, withQuery } from './queryChart.ts';
 
 const fields = ['city', 'item', 'size'].map((name) => ({ name, type: 'VARCHAR' }));
@@ -37,7 +37,7 @@ describe('a chart from the builder', () => {
   });
 
   it('should rank and limit whole categories of a stack', () => {
-    const stack = chosen('Stacked', { order: 'largest', limit: 5 });
+    const stack = chosen('Stacked bar', { order: 'largest', limit: 5 });
     expect(stack.limit).toBe(5);
     expect(stack.sql).toMatch(/ORDER BY max\("category total"\) DESC, 1, 2$/);
     expect(builderQueryOf(stack)).toMatchObject({ order: 'largest', limit: 5, category: 0 });

@@ -104,7 +104,7 @@ it('should not offer to edit a description that a resource manages', async () =>
   const user = userEvent.setup();
   open();
   await user.click(await screen.findByRole('button', { name: 'Edit delay' }));
-  screen.getByText(/comes from a Table resource/);
+  screen.getByText(/is managed by a Table resource/);
   expect(screen.queryByLabelText('Description')).toBeNull();
   await user.type(screen.getByLabelText('Tags'), 'measure, measure, late');
   await user.click(screen.getByRole('button', { name: 'Save' }));
@@ -127,7 +127,7 @@ it('should list the dependents of a column before it is dropped', async () => {
   await screen.findByText(/used by the dashboard 'On time'/);
   const path = '/api/v1/catalog/default/flights/columns/delay?force=';
   expect(sent).toEqual([`${path}false`]);
-  await user.click(screen.getByRole('button', { name: 'Drop it all the same' }));
+  await user.click(screen.getByRole('button', { name: 'Drop anyway' }));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
   expect(sent).toEqual([`${path}false`, `${path}true`]);
 });

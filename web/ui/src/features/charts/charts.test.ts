@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartSpec, FilterChoice } from '../../api/types.ts';
 import { tokensOf } from '../../ui/theme.ts';
+import { difference, downsample, splitUnit } from './bigNumberText.ts';
 import { buildOption, summary } from './build.ts';
 import { countryKey } from './countries.ts';
 import { colorIndexes, encoded, type ResultData, seriesOf } from './data.ts';
-import { difference, downsample, splitUnit } from './bigNumberText.ts';
 import { binWidth, fillGaps, shareBeyond } from './histogramOption.ts';
 import './mapEngine.ts';
 import { outlinesFor, viewOf, WORLD } from './mapView.ts';

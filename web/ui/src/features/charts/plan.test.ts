@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { ChartSpec } from '../../api/types.ts';
 import { tokensOf } from '../../ui/theme.ts';
 import { cardSvg } from '../report-images/card.ts';
-import { measureWith } from './svgText.ts';
+import { caption } from './bigNumberText.ts';
 import { buildOption } from './build.ts';
 import type { ResultData } from './data.ts';
-import { caption } from './bigNumberText.ts';
 import { pivot } from './pivot.ts';
 import { type ChartPlan, planChart } from './plan.ts';
+import { measureWith } from './svgText.ts';
 
 measureWith((text, size) => text.length * size * 0.55);
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Catalog, QueryStatus } from '../../api/types.ts';
+import { progressLabels } from '../queries/progress.ts';
 import { delimited, field } from './export.ts';
 import { recentStatements } from './HistoryList.tsx';
-import { progressLabels } from '../queries/progress.ts';
 import { suggestChart } from './QuickChart.tsx';
 import { visibleNodes } from './SchemaTree.tsx';
 import singleStatements from './singleStatements.json';
@@ -34,7 +34,7 @@ describe('progress', () => {
     expect(progressLabels(status({}), 12_400).join(' · ')).toBe(
       '62% · 1,861,200 of 3,000,000 rows · 5.8 MB · 12.4 s elapsed, about 7.60 s left',
     );
-    expect(progressLabels(status({ state: 'QUEUED' }), 900)[0]).toBe('Waiting for a free place');
+    expect(progressLabels(status({ state: 'QUEUED' }), 900)[0]).toBe('Queued');
   });
 
   it('should not estimate the remaining time without progress', () => {

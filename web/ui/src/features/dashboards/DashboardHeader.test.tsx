@@ -50,7 +50,7 @@ describe('DashboardHeader', () => {
       </QueryClientProvider>,
     );
 
-    await userEvent.click(screen.getByRole('button', { name: 'Add to favourites' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Add to favorites' }));
     resolveFirst(new Response('{"favourites":[]}'));
 
     expect(await screen.findByText('Flights', { selector: 'p' })).toBeTruthy();

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartData, ChartSpec, FilterSpec } from '../../api/types.ts';
+import { completeLayout } from '../dashboard-model/layout.ts';
 import { choiceOfMark } from './crossFilter.ts';
 import { steps } from './DetailsPanel.tsx';
-import { dayOf, isDay } from './relativeDates.ts';
 import { filteredSql } from './filteredSql.ts';
+import { choiceText, describeChoices } from './filterLabels.ts';
 import { summarizeFreshness } from './freshness.ts';
-import { completeLayout } from '../dashboard-model/layout.ts';
+import { dayOf, isDay } from './relativeDates.ts';
 import { choicesFor, readUrlState, writeChoice } from './urlState.ts';
 import { tablesRead } from './useReloadOnNewData.ts';
-import { choiceText, describeChoices } from './filterLabels.ts';
 
 const origin: FilterSpec = { name: 'origin', title: 'Origin', type: 'Values', targets: [] };
 const distance: FilterSpec = {
@@ -51,9 +51,9 @@ describe('filters in the URL', () => {
     expect(urlState.asOf).toBeNull();
     expect(urlState.choices).toEqual({ origin: { values: ['ORD'] } });
     expect(urlState.problems).toEqual([
-      '“zzz” is no time, so this is the newest data.',
-      'Departure: “banana” is no day.',
-      'Distance: “far” is no number.',
+      '“zzz” is not a valid timestamp, so the latest data is shown.',
+      'Departure: “banana” is not a valid date.',
+      'Distance: “far” is not a valid number.',
       'This dashboard has no filter “gone”.',
     ]);
     expect(urlState.invalidKeys).toEqual(['asof', 'f.departure', 'f.distance', 'f.gone']);
@@ -207,7 +207,7 @@ describe('freshness', () => {
       ['Plan', 2],
       ['Run', 30],
       ['Transfer', 7],
-      ['Draw', 9],
+      ['Render', 9],
     ]);
   });
 });

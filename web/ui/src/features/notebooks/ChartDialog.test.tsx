@@ -34,9 +34,9 @@ it('keeps the suggested chart when the title is typed before the suggestion is s
   // In one act, so that the second event comes while React still has updates to render.
   act(() => {
     fireEvent.change(screen.getByLabelText('Cell'), { target: { value: 'total' } });
-    fireEvent.change(screen.getByLabelText('Title of the chart'), { target: { value: 'Total' } });
+    fireEvent.change(screen.getByLabelText('Chart title'), { target: { value: 'Total' } });
   });
-  fireEvent.click(screen.getByText('Add the chart'));
+  fireEvent.click(screen.getByText('Add chart'));
 
   expect(added).toMatchObject([{ query: 'total', title: 'Total', type: 'BigNumber' }]);
 });

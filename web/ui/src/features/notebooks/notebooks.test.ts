@@ -20,7 +20,7 @@ import {
 import { type CellResult, isStale, relocateError } from './results.ts';
 
 const query = (name: string, sql = `SELECT '${name}'`): NotebookCell => ({ name, type: 'Query', sql });
-const text = (name: string, labels: string): NotebookCell => ({ name, type: 'Text', text: labels });
+const text = (name: string, content: string): NotebookCell => ({ name, type: 'Text', text: content });
 const chart = (name: string, of: string): NotebookCell => ({
   name,
   type: 'Chart',
@@ -66,9 +66,9 @@ describe('cells', () => {
     const old = spec(query('a'), query('b'), query('c'));
     const now = { ...spec(query('b'), query('a', 'SELECT 2'), text('d', '# New')), title: 'U' };
     expect(changesBetween(old, now)).toEqual([
-      'The title is “U”',
+      'The title was changed to “U”',
       'Cell “a” was changed',
-      'Cell “New” is new',
+      'Cell “New” was added',
       'Cell “c” was removed',
       'Cells were moved',
     ]);
@@ -179,9 +179,9 @@ describe('files', () => {
   };
 
   it('should export Markdown with escaped results', () => {
-    const labels = toMarkdown(whole, (name) => (name === 'a' ? result : undefined));
-    expect(labels).toContain('# T\n\n- `$p`: 1\n\nHello\n\n```sql\nSELECT $p\n```');
-    expect(labels).toContain('| n\\|m |\n| --- |\n| \\<b>a b |');
+    const markdown = toMarkdown(whole, (name) => (name === 'a' ? result : undefined));
+    expect(markdown).toContain('# T\n\n- `$p`: 1\n\nHello\n\n```sql\nSELECT $p\n```');
+    expect(markdown).toContain('| n\\|m |\n| --- |\n| \\<b>a b |');
   });
 
   it('should round-trip through Jupyter', () => {
@@ -200,8 +200,8 @@ describe('files', () => {
       { cell_type: 'code', source: '%sql SELECT 2' },
       { cell_type: 'code', source: 'print(1)' },
     ];
-    const created = fromJupyter(JSON.stringify({ nbformat: 4, cells }));
-    expect(created.cells).toEqual([
+    const imported = fromJupyter(JSON.stringify({ nbformat: 4, cells }));
+    expect(imported.cells).toEqual([
       text(
         'import-notes',
         '### Import from Jupyter\n\n- Cell 4 (`text-2`): Python code is imported as text and does not run',
@@ -214,7 +214,7 @@ describe('files', () => {
   });
 
   it('should explain why a file is invalid', () => {
-    expect(() => fromJupyter('x')).toThrow(/not JSON/);
+    expect(() => fromJupyter('x')).toThrow(/not valid JSON/);
     expect(() => fromJupyter('{"nbformat": 3}')).toThrow(/save it once/);
     const long = { cells: [{ cell_type: 'markdown', source: 'x'.repeat(5_000_000) }] };
     expect(() => fromJupyter(JSON.stringify(long))).toThrow(/Cell 1 has 5,000,000 characters/);

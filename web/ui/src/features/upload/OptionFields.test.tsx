@@ -24,13 +24,13 @@ it('should show detected values, and server messages next to their option', () =
   expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Delimiter' }).value).toBe(';');
   const note = screen.getByRole('alert');
   expect(note.textContent).toBe('Say dateFormat=dmy.');
-  expect(note.parentElement?.contains(screen.getByRole('combobox', { name: 'Dates' }))).toBe(true);
+  expect(note.parentElement?.contains(screen.getByRole('combobox', { name: 'Date format' }))).toBe(true);
 });
 
 it('should accept a custom value, and reset it', async () => {
   const onChange = fields({ decimal: 'comma' });
-  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Delimiter' }), 'another…');
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Delimiter' }), 'other…');
   await userEvent.keyboard('::{Enter}');
-  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Decimal sign' }), 'automatic');
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Decimal separator' }), 'automatic');
   expect(onChange.mock.calls).toEqual([[{ decimal: 'comma', delimiter: '::' }], [{}]]);
 });

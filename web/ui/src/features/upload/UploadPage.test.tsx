@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { FilePreview } from './api.ts';
+import type { FilePreview } from '../../api/uploads.ts';
 import { UploadPage } from './UploadPage.tsx';
 
 const preview: FilePreview = {

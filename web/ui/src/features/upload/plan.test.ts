@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FilePreview } from './api.ts';
+import type { FilePreview } from '../../api/uploads.ts';
 import { type Choices, nameForTable, optionIn, plannedColumns, problemOf, requestOf } from './plan.ts';
 
 const preview: FilePreview = {
@@ -64,7 +64,7 @@ describe('an existing table', () => {
     if (!id || !price) throw new Error('no columns');
     const matched = { ...preview, columns: [{ ...id, tableColumn: 'id' }, price] };
     const open = plannedColumns(matched, choices({ target }));
-    expect(problemOf(open, target)).toBe('Choose a column of the table for “Unit price”.');
+    expect(problemOf(open, target)).toBe('Select a table column for “Unit price”.');
     expect(request(matched, choices({ target, names: { 'Unit price': 'price' } }))).toEqual({
       options: { header: 'true', delimiter: ';', columns: 'id,price' },
     });
@@ -81,7 +81,7 @@ describe('an existing table', () => {
 
 it('should not load two columns into one', () => {
   const chosen = choices({ names: { 'Unit price': 'id' } });
-  expect(problemOf(plannedColumns(preview, chosen), chosen.target)).toBe('Two columns are called “id”.');
+  expect(problemOf(plannedColumns(preview, chosen), chosen.target)).toBe('Two columns are named “id”.');
 });
 
 it('should find the option that a message mentions', () => {

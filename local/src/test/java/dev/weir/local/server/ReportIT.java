@@ -377,7 +377,7 @@ class ReportIT {
     assertThat(GreenMailUtil.getBody(mail)).contains("least: 20", "/n/why");
     assertThat(new String(attachment(mail), StandardCharsets.UTF_8))
         .contains("Delays travel.", "By airport", ">JFK</text>", ">airports</text>", ">1</text>")
-        .doesNotContain(">ORD</text>", "could not be drawn");
+        .doesNotContain(">ORD</text>", "could not be rendered");
     assertThat(admin.get("/api/v1/catalog/default/sent/sample").body()).contains("ORD");
   }
 

@@ -81,7 +81,7 @@ class PicturesTest {
     assertThat(svg)
         .contains("Flights &amp; delays", ">25.0</text>", "By &lt;origin&gt;", ">JFK</text>")
         .contains("There is no table gone.", ">null</text>")
-        .doesNotContain("could not be drawn", "zr0");
+        .doesNotContain("could not be rendered", "zr0");
   }
 
   @Test
@@ -115,7 +115,7 @@ class PicturesTest {
     Page page = PICTURES.draw(drawing).getFirst();
 
     // Then
-    assertThat(page.svg()).doesNotContain("could not be drawn").contains("<path");
+    assertThat(page.svg()).doesNotContain("could not be rendered").contains("<path");
     Files.write(Path.of("target/maps.png"), PICTURES.png(page)); // to look at
   }
 
@@ -175,7 +175,7 @@ class PicturesTest {
 
     // Then
     assertThat(PICTURES.draw(drawing).getFirst().svg())
-        .contains("This chart could not be drawn. These are its rows.", ">ORD</text>")
+        .contains("This chart could not be rendered. Its rows are shown instead.", ">ORD</text>")
         .contains("The query returned no rows.");
   }
 

@@ -98,7 +98,7 @@ class UnicodeTextTest {
 
     List<Page> pages = draw(labels.get(3), labels);
 
-    assertThat(pages.getFirst().svg()).doesNotContain("could not be drawn");
+    assertThat(pages.getFirst().svg()).doesNotContain("could not be rendered");
     assertThat(text(PICTURES.pdf(pages, "random"))).contains("label");
   }
 }
