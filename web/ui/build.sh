@@ -85,7 +85,7 @@ pictures() {
 
 notebook() {
   local out=$1 inputs
-  inputs="$(hash_of src/features/notebooks src/features/builder vite.notebook.config.ts tsconfig.json package-lock.json)"
+  inputs="$(hash_of src/features/notebooks src/features/resources vite.notebook.config.ts tsconfig.json package-lock.json)"
   if [ "$(cat dist-notebook/.inputs 2>/dev/null || true)" != "$inputs" ]; then
     require_node
     install build

@@ -69,7 +69,7 @@ export default defineConfig({
             },
             {
               name: 'shared',
-              test: /src\/(ui\/(?!AntTheme)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|more|download|svg|map|countries)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
+              test: /src\/(ui\/(?!AntTheme)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|more|download|svg|map|countries)|features\/dashboard-model\/(keys|layout)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
             },
           ],
         },
@@ -81,7 +81,7 @@ export default defineConfig({
   test: {
     environment: 'jsdom',
     setupFiles: ['src/test-setup.ts'],
-    include: ['src/**/*.test.{ts,tsx}'],
+    include: ['src/**/*.test.{ts,tsx}', 'scripts/*.test.mjs'],
     css: false,
     // Loading jsdom and Ant Design again for each file takes longer than all the tests.
     isolate: false,

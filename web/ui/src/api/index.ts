@@ -186,6 +186,17 @@ export const failureOf = ({ error, id, state }: QueryStatus) =>
 /** Polling interval for exports, and for queries whose event stream is unavailable. */
 const POLL_MILLIS = 500;
 
+/** Returns the URL of a dashboard's thumbnail. `version` only defeats the browser's cache. */
+export const thumbnailUrl = (slug: string, version: string) =>
+  apiUrl('/dashboards/{slug}/thumbnail', { slug }, { of: version });
+
+/** Returns the URL of the file that a report would send now. */
+export const reportFileUrl = (slug: string) => apiUrl('/reports/{slug}/file', { slug });
+
+/** Opens the WebSocket for collaborative notebook editing. */
+export const openLiveSocket = () =>
+  new WebSocket(window.location.origin.replace(/^http/, 'ws') + apiUrl('/live'));
+
 /** Returns the download URL of an export. */
 export const exportFileUrl = (id: string) => apiUrl('/exports/{id}/file', { id });
 

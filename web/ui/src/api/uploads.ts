@@ -1,5 +1,5 @@
-import { apiUrl, firstBytes, sendFile } from '../../api/client.ts';
-import type { QueryStatus } from '../../api/types.ts';
+import { apiUrl, firstBytes, sendFile } from './client.ts';
+import type { QueryStatus } from './types.ts';
 
 export interface FileColumn {
   name: string;

@@ -3,8 +3,8 @@ import { loadDashboard } from '../../api/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
-import { Changes } from '../resources/ChangeList.tsx';
 import { changesBetween } from '../dashboard-model/spec.ts';
+import { ChangeList } from '../resources/ChangeList.tsx';
 import type { DashboardDraft } from './useDashboardDraft.ts';
 
 interface ConflictDialogProps {
@@ -36,7 +36,7 @@ export function ConflictDialog({ slug, draft, onOverwrite, onCopy, onClose }: Co
         <>
           <div className="note">
             <p>Your version differs from the saved version:</p>
-            <Changes lines={changesBetween(stored, draft.spec)} />
+            <ChangeList lines={changesBetween(stored, draft.spec)} />
           </div>
           <div className="dialog-foot">
             <button

@@ -6,15 +6,22 @@ import type { ChartSpec, DashboardAnswer, DashboardSpec } from '../../api/types.
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { dashboardKey } from '../dashboards/prefetch.ts';
+import { dashboardKey } from '../dashboard-model/keys.ts';
 import { tabOf } from '../dashboard-model/layout.ts';
+import {
+  addChart,
+  changeChart,
+  emptySpec,
+  moveToTab,
+  removeChart,
+  sqlOfChart,
+} from '../dashboard-model/spec.ts';
+import { warehouseName } from '../resources/create.ts';
 import { useSession } from '../session/session.ts';
 import { ChartEditor } from './ChartEditor.tsx';
-import { addChart, changeChart, emptySpec, moveToTab, removeChart, sqlOfChart } from '../dashboard-model/spec.ts';
 import { EditGrid } from './EditGrid.tsx';
 import { EditorHeader } from './EditorHeader.tsx';
 import { FiltersEditor } from './FiltersEditor.tsx';
-import { warehouseName } from '../dashboard-model/save.ts';
 import { AddTab, TabsEditor } from './TabsEditor.tsx';
 import { TextEditor } from './TextEditor.tsx';
 import { useDashboardDraft } from './useDashboardDraft.ts';

@@ -7,8 +7,8 @@ import { Markdown } from '../../ui/Markdown.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
 import { tabOf } from '../dashboard-model/layout.ts';
-import { useChartData } from '../dashboards/useChartData.ts';
 import { sqlOfChart } from '../dashboard-model/spec.ts';
+import { useChartData } from '../dashboards/useChartData.ts';
 import type { CardActions } from './EditGrid.tsx';
 import { useRows } from './useBuilder.ts';
 

@@ -8,12 +8,12 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { FileText, Plus, Redo2, Settings2, Type, Undo2 } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
-import { ConflictDialog } from './ConflictDialog.tsx';
-import { resourceOf } from '../dashboard-model/spec.ts';
-import { SettingsForm } from './SettingsForm.tsx';
 import { cacheSavedDashboard, createDashboard } from '../dashboard-model/save.ts';
-import type { DashboardDraft } from './useDashboardDraft.ts';
+import { resourceOf } from '../dashboard-model/spec.ts';
 import { YamlDialog } from '../resources/YamlDialog.tsx';
+import { ConflictDialog } from './ConflictDialog.tsx';
+import { SettingsForm } from './SettingsForm.tsx';
+import type { DashboardDraft } from './useDashboardDraft.ts';
 
 interface EditorHeaderProps {
   draft: DashboardDraft;

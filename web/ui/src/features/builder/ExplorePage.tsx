@@ -6,10 +6,10 @@ import type { ChartSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ChevronDown } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
-import { dashboardKey } from '../dashboards/prefetch.ts';
+import { dashboardKey } from '../dashboard-model/keys.ts';
+import { useAddToDashboard, useDashboards } from '../dashboard-model/save.ts';
 import { useSession } from '../session/session.ts';
 import { ChartBuilder } from './ChartBuilder.tsx';
-import { useAddToDashboard, useDashboards } from '../dashboard-model/save.ts';
 import { useBuilder } from './useBuilder.ts';
 
 /** Builds a chart from a table (`?table=`) or a query (`?sql=`) before it is saved to a dashboard. */

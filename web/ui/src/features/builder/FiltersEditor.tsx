@@ -3,7 +3,8 @@ import type { DashboardSpec, FilterSpec } from '../../api/types.ts';
 import { typeKind } from '../../ui/format.ts';
 import { ChevronDown, Plus } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
-import { nameFrom, removeFilter, sqlOfChart, uniqueName } from '../dashboard-model/spec.ts';
+import { removeFilter, sqlOfChart } from '../dashboard-model/spec.ts';
+import { nameFrom, uniqueName } from '../resources/names.ts';
 import type { KnownField, TableChoice } from './defaults.ts';
 import { useFields } from './useBuilder.ts';
 

@@ -1,7 +1,8 @@
 import type { DashboardSpec } from '../../api/types.ts';
 import { Plus, Trash2 } from '../../ui/icons.ts';
 import { chartsOn } from '../dashboard-model/layout.ts';
-import { removeChart, uniqueName } from '../dashboard-model/spec.ts';
+import { removeChart } from '../dashboard-model/spec.ts';
+import { uniqueName } from '../resources/names.ts';
 
 interface TabsEditorProps {
   spec: DashboardSpec;

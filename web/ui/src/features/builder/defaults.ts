@@ -1,8 +1,15 @@
 import type { Catalog, ResultColumn, TableInfo } from '../../api/types.ts';
 import { isIdentifier, toTime, typeKind } from '../../ui/format.ts';
 import { quoteIdentifier, tableName } from '../../ui/sql.ts';
+import {
+  type BuilderQuery,
+  columnNames,
+  type Field,
+  type Grain,
+  type Group,
+  groupBy,
+} from './builderQuery.ts';
 import { isCoordinate } from './kinds.ts';
-import { type BuilderQuery, columnNames, type Field, type Grain, type Group, groupBy } from './builderQuery.ts';
 
 const DAY = 86_400_000;
 /** The default grain by time span in days, chosen to give a chart about a hundred points. */

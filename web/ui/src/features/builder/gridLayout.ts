@@ -1,7 +1,8 @@
 import { type Layout, moveElement, verticalCompactor } from 'react-grid-layout/core';
 import type { DashboardSpec, LayoutItem } from '../../api/types.ts';
 import { layoutOn, tabOf } from '../dashboard-model/layout.ts';
-import { isSame, withLayout } from '../dashboard-model/spec.ts';
+import { withLayout } from '../dashboard-model/spec.ts';
+import { isSame } from '../resources/changes.ts';
 
 export const COLUMNS = 12;
 const H_MIN = 3;

@@ -1,5 +1,7 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { limitsCategories } from '../charts/plan.ts';
+import { type BuilderQuery, CYCLES, columnNames, parseBuilderQuery, sqlOf, titleOf } from './builderQuery.ts';
+import { columnsOf, type KnownField, LIMIT, numbersOf } from './defaults.ts';
 import {
   appearanceOf,
   type ChartKind,
@@ -9,8 +11,6 @@ import {
   suggestKind,
   unencoded,
 } from './kinds.ts';
-import { type BuilderQuery, CYCLES, columnNames, parseBuilderQuery, sqlOf, titleOf } from './builderQuery.ts';
-import { columnsOf, type KnownField, LIMIT, numbersOf } from './defaults.ts';
 
 /** The default row limit of a treemap with two groups. */
 const TREEMAP_LIMIT = 100;

@@ -4,10 +4,10 @@ import { loadCatalog, loadTable } from '../../api/index.ts';
 import { countRows, runStatement, type StatementResult } from '../../api/run.ts';
 import type { ChartSpec, ResultColumn } from '../../api/types.ts';
 import { type ResultData, rowsToRender } from '../charts/data.ts';
-import { appearanceOf, type ChartKind, kindOf, shapeOf, suggestKind } from './kinds.ts';
 import { type BuilderQuery, parseBuilderQuery } from './builderQuery.ts';
-import { builderQueryOf, measuredColumn, queryForKind, queryShape, withQuery } from './queryChart.ts';
 import { defaultQuery, type KnownField, tablesOf } from './defaults.ts';
+import { appearanceOf, type ChartKind, kindOf, shapeOf, suggestKind } from './kinds.ts';
+import { builderQueryOf, measuredColumn, queryForKind, queryShape, withQuery } from './queryChart.ts';
 
 /** Debounce delay for typed SQL. Changes made with the builder's controls run immediately. */
 const TYPING_MILLIS = 500;

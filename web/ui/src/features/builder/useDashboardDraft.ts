@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { DashboardSpec } from '../../api/types.ts';
-import { isSame } from '../dashboard-model/spec.ts';
+import { isSame } from '../resources/changes.ts';
 import { compacted } from './gridLayout.ts';
 
 const STEPS_MAX = 100;

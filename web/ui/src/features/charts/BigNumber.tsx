@@ -1,7 +1,7 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { Sparkline } from '../../ui/Sparkline.tsx';
-import { encoded, measureText, numberAt, type ResultData } from './data.ts';
 import { caption, downsample, splitUnit, trendOf } from './bigNumberText.ts';
+import { encoded, measureText, numberAt, type ResultData } from './data.ts';
 import { planChart } from './plan.ts';
 
 interface BigNumberProps {

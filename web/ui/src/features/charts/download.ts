@@ -3,11 +3,11 @@ import { SVGRenderer } from 'echarts/renderers';
 import type { ChartSpec } from '../../api/types.ts';
 import { saveFile } from '../../ui/saveFile.ts';
 import { tokensOf } from '../../ui/theme.ts';
-import { noticeLines, noticesHeight, noticesSvg } from './svgNotices.ts';
 import { buildOption, loadEngine } from './build.ts';
 import type { ResultData } from './data.ts';
 import { escapeHtml, FONT } from './option.ts';
 import { planChart } from './plan.ts';
+import { noticeLines, noticesHeight, noticesSvg } from './svgNotices.ts';
 
 use([SVGRenderer]);
 

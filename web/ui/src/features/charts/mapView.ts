@@ -33,14 +33,14 @@ const TILE_DEGREES = 30;
 
 /** Simplifies a ring to at most one point per `step` degrees. */
 export function simplify(ring: Position[], step: number): Position[] {
-  const stored = ring.slice(0, 1);
+  const points = ring.slice(0, 1);
   for (const point of ring.slice(1, -1)) {
-    const [x = 0, y = 0] = stored.at(-1) ?? [];
-    if (Math.abs((point[0] ?? 0) - x) + Math.abs((point[1] ?? 0) - y) >= step) stored.push(point);
+    const [x = 0, y = 0] = points.at(-1) ?? [];
+    if (Math.abs((point[0] ?? 0) - x) + Math.abs((point[1] ?? 0) - y) >= step) points.push(point);
   }
-  stored.push(...ring.slice(-1));
+  points.push(...ring.slice(-1));
   // A closed ring needs at least four points.
-  return stored.length < 4 ? ring : stored;
+  return points.length < 4 ? ring : points;
 }
 
 const isTiny = ({ box }: Land) => box.east - box.west + box.north - box.south < 3 * COARSE_STEP;

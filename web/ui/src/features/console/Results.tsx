@@ -10,11 +10,11 @@ import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
 import { Warnings } from '../../ui/Warnings.tsx';
+import { progressAnnouncement, progressLabels } from '../queries/progress.ts';
 import { QueryProfile } from '../queries/QueryProfile.tsx';
 import { ExportMenu } from './ExportMenu.tsx';
 import { delimited } from './export.ts';
 import { HistoryList } from './HistoryList.tsx';
-import { progressAnnouncement, progressLabels } from '../queries/progress.ts';
 import { isRunning, type Run, type RunResult } from './runs.ts';
 import { stillContains } from './statements.ts';
 

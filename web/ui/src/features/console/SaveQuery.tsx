@@ -7,7 +7,6 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Save } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
 import type { QueryTab } from './tabs.ts';
-import '../builder/builder.css';
 
 export const SAVED_KEY = ['saved-queries'];
 export const useSavedQueries = () => useQuery({ queryKey: SAVED_KEY, queryFn: listSavedQueries });

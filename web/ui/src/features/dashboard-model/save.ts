@@ -2,34 +2,11 @@ import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-quer
 import { WeirError } from '../../api/client.ts';
 import { listDashboards, loadDashboard, saveDashboard } from '../../api/index.ts';
 import type { ChartSpec, DashboardAnswer, DashboardSpec } from '../../api/types.ts';
-import { dashboardKey } from '../dashboards/prefetch.ts';
+import { createUnique, warehouseName } from '../resources/create.ts';
+import { nameFrom } from '../resources/names.ts';
+import { dashboardKey } from './keys.ts';
 import { tabOf } from './layout.ts';
-import { addChart, emptySpec, nameFrom, resourceOf, uniqueName } from './spec.ts';
-
-const ATTEMPTS_MAX = 20;
-/** The Warehouse name in standalone mode. In a cluster, the name is read from an existing dashboard. */
-const WAREHOUSE = 'local';
-
-const isTaken = (error: unknown) => error instanceof WeirError && error.code === 'COMMIT_CONFLICT';
-
-/** Creates a resource under `name`, with a numeric suffix if the name is taken. */
-export async function createUnique<T>(
-  name: string,
-  taken: string[],
-  store: (slug: string) => Promise<T>,
-): Promise<T> {
-  const tried = [...taken];
-  for (let i = 0; ; i++) {
-    const slug = uniqueName(name, tried);
-    try {
-      return await store(slug);
-    } catch (error) {
-      // On a conflict, another user took the name first: try the next suffix.
-      if (!isTaken(error) || i >= ATTEMPTS_MAX) throw error;
-      tried.push(slug);
-    }
-  }
-}
+import { addChart, emptySpec, resourceOf } from './spec.ts';
 
 /** Creates a dashboard under a name derived from its title. */
 export async function createDashboard(spec: DashboardSpec): Promise<DashboardAnswer> {
@@ -46,12 +23,6 @@ export function cacheSavedDashboard(client: QueryClient, response: DashboardAnsw
   client.setQueryData(dashboardKey(response.slug), response);
   void client.invalidateQueries({ queryKey: ['dashboards'] });
   void client.invalidateQueries({ queryKey: ['home'] });
-}
-
-/** Returns the name of the Warehouse for new dashboards. */
-export async function warehouseName(): Promise<string> {
-  const [first] = await listDashboards();
-  return first ? (await loadDashboard(first.slug)).resource.spec.warehouseRef.name : WAREHOUSE;
 }
 
 /** Returns a function that adds a chart to an existing dashboard, or to a new one with the given title. */

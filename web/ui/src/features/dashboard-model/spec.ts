@@ -1,26 +1,7 @@
 import type { ChartSpec, Dashboard, DashboardSpec, LayoutItem } from '../../api/types.ts';
+import { changesOf } from '../resources/changes.ts';
+import { metadataOf, nameFrom, uniqueName } from '../resources/names.ts';
 import { chartsOn, layoutOn } from './layout.ts';
-
-const NAME_MAX = 63;
-
-/** Derives a resource name from a title: `Late by hour` becomes `late-by-hour`. */
-export function nameFrom(title: string, fallback: string): string {
-  const plain = title.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-  const name = plain
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^[^a-z]+/, '')
-    .slice(0, NAME_MAX)
-    .replace(/-+$/, '');
-  return name || fallback;
-}
-
-/** Returns `name`, with the lowest free numeric suffix if it is taken. */
-export function uniqueName(name: string, taken: string[]): string {
-  if (!taken.includes(name)) return name;
-  let i = 2;
-  while (taken.includes(`${name.slice(0, NAME_MAX - 4)}-${i}`)) i++;
-  return `${name.slice(0, NAME_MAX - 4)}-${i}`;
-}
 
 /** Replaces the layout of one tab and leaves the other tabs unchanged. */
 export function withLayout(spec: DashboardSpec, tab: string, items: LayoutItem[]): DashboardSpec {
@@ -103,18 +84,9 @@ export function removeFilter(spec: DashboardSpec, name: string): DashboardSpec {
 export const sqlOfChart = (spec: DashboardSpec, chart: ChartSpec) =>
   chart.sql ?? spec.queries?.find((query) => query.name === chart.query)?.sql ?? '';
 
-/** Compares two JSON values, ignoring key order. */
-export function isSame(a: unknown, b: unknown): boolean {
-  const ordered = (_: string, value: unknown) =>
-    value !== null && typeof value === 'object' && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([x], [y]) => (x < y ? -1 : 1)))
-      : value;
-  return JSON.stringify(a, ordered) === JSON.stringify(b, ordered);
-}
-
 /** Removes empty and false properties, so that the YAML contains only explicit settings. */
 function withoutEmpty<T extends object>(value: T): T {
-  const stored = Object.entries(value).filter(
+  const entries = Object.entries(value).filter(
     ([, v]) =>
       v !== undefined &&
       v !== null &&
@@ -123,13 +95,7 @@ function withoutEmpty<T extends object>(value: T): T {
       !(Array.isArray(v) && v.length === 0) &&
       !(typeof v === 'object' && !Array.isArray(v) && Object.keys(v).length === 0),
   );
-  return Object.fromEntries(stored) as T;
-}
-
-/** Builds resource metadata from a slug (`name` or `namespace~name`). */
-export function metadataOf(slug: string, labels?: Record<string, string>): Dashboard['metadata'] {
-  const [namespace, name] = slug.includes('~') ? slug.split('~') : ['default', slug];
-  return { name: name ?? slug, namespace: namespace ?? 'default', ...(labels && { labels }) };
+  return Object.fromEntries(entries) as T;
 }
 
 /** Wraps a spec in a Dashboard resource, preserving the labels of `old`. */
@@ -151,23 +117,6 @@ export const emptySpec = (warehouse: string): DashboardSpec => ({
   title: 'New dashboard',
   charts: [],
 });
-
-interface Titled {
-  name: string;
-  title?: string | null;
-}
-
-/** Describes the added, changed and removed items, one per line. */
-export function changesOf<T extends Titled>(noun: string, before: T[], after: T[]): string[] {
-  const named = (item: Titled) => `${noun} “${item.title || item.name}”`;
-  const addedOrChanged = after.flatMap((item) => {
-    const other = before.find(({ name }) => name === item.name);
-    if (!other) return [`${named(item)} was added`];
-    return isSame(other, item) ? [] : [`${named(item)} was changed`];
-  });
-  const removed = before.filter(({ name }) => !after.some((item) => item.name === name));
-  return [...addedOrChanged, ...removed.map((item) => `${named(item)} was removed`)];
-}
 
 /** Describes the differences between two versions of a dashboard, one per line. */
 export function changesBetween(old: DashboardSpec, now: DashboardSpec): string[] {

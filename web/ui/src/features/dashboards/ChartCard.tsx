@@ -253,11 +253,11 @@ function Body({
   }
   if (!result) return <ChartLoading isBigNumber={chart.type === 'BigNumber'} />;
   if (result.data.rows.length === 0) {
-    const labels = filterNames ? `No rows match ${filterNames}.` : 'The query returned no rows.';
+    const message = filterNames ? `No rows match ${filterNames}.` : 'The query returned no rows.';
     // A big number has room only for a short message.
     return (
-      <p className="note mut" title={labels}>
-        {chart.type === 'BigNumber' ? 'No rows' : labels}
+      <p className="note mut" title={message}>
+        {chart.type === 'BigNumber' ? 'No rows' : message}
       </p>
     );
   }
@@ -304,12 +304,12 @@ function RetryButton({ query }: { query: ReturnType<typeof useChartData> }) {
 /** The loading state: blank at first, then a skeleton, then a message. */
 function ChartLoading({ isBigNumber }: { isBigNumber: boolean }) {
   const shape = useAfter(true, LOADING_DELAY_MILLIS);
-  const labels = useAfter(true, PROGRESS_DELAY_MILLIS);
+  const showMessage = useAfter(true, PROGRESS_DELAY_MILLIS);
   if (!shape) return null;
   return (
     <div className={isBigNumber ? 'waiting figure' : 'waiting'} role="status" aria-label="Loading">
       <div className="skeleton" />
-      {labels && !isBigNumber && <span className="sm mut">Running the query</span>}
+      {showMessage && !isBigNumber && <span className="sm mut">Running the query</span>}
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { listDashboardVersions, loadDashboardVersion, saveDashboard } from '../../api/index.ts';
 import type { DashboardAnswer } from '../../api/types.ts';
-import { changesBetween, resourceOf } from '../dashboard-model/spec.ts';
 import { cacheSavedDashboard } from '../dashboard-model/save.ts';
+import { changesBetween, resourceOf } from '../dashboard-model/spec.ts';
 import { VersionsDialog } from '../resources/VersionsDialog.tsx';
 
 export function DashboardVersions({

@@ -9,8 +9,8 @@ import { useHotkeys } from '../../ui/hotkeys.ts';
 import { CircleCheck, Plus, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { FavoriteStar } from './FavoriteStar.tsx';
-import { Thumbnail } from './Thumbnail.tsx';
 import { ImportButton } from './ImportButton.tsx';
+import { Thumbnail } from './Thumbnail.tsx';
 import './dashboards.css';
 
 /** Whether a dashboard is in a folder or one of its subfolders. */

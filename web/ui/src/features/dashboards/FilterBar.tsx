@@ -4,10 +4,10 @@ import { dateTime, zone } from '../../ui/format.ts';
 import { ChevronDown, CircleCheck, TriangleAlert, X } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
+import { choiceText } from './filterLabels.ts';
 import type { Freshness } from './freshness.ts';
 import { type Choices, isSet } from './urlState.ts';
 import { ValuesFilter } from './ValuesFilter.tsx';
-import { choiceText } from './filterLabels.ts';
 
 const RangeFilter = lazy(() => import('./pickers.tsx').then((m) => ({ default: m.RangeFilter })));
 

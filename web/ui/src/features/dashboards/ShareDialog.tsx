@@ -6,12 +6,10 @@ import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
-import { resourceOf } from '../dashboard-model/spec.ts';
 import { cacheSavedDashboard } from '../dashboard-model/save.ts';
+import { resourceOf } from '../dashboard-model/spec.ts';
 import { RoleGrants } from '../sharing/RoleGrants.tsx';
 import { useCanShare, useRoles } from '../sharing/roles.ts';
-import '../builder/builder.css';
-import '../builder/editor.css';
 
 /** Edits the role grants of a dashboard and embeds it in other sites. */
 export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer; onClose: () => void }) {

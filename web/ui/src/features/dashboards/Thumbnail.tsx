@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { thumbnailUrl } from '../../api/index.ts';
 import type { DashboardSummary } from '../../api/types.ts';
 
 /** The server renders a thumbnail after the first request for it, so a missing image is retried. */
@@ -22,7 +23,7 @@ export function Thumbnail({ dashboard }: { dashboard: DashboardSummary }) {
     <span className="thumbnail">
       {!missing && (
         <img
-          src={`/api/v1/dashboards/${encodeURIComponent(dashboard.slug)}/thumbnail?of=${version}`}
+          src={thumbnailUrl(dashboard.slug, version)}
           alt=""
           loading="lazy"
           onError={() => setMissing(true)}

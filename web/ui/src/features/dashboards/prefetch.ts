@@ -1,10 +1,9 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { loadDashboard } from '../../api/index.ts';
+import { dashboardKey } from '../dashboard-model/keys.ts';
 import { chartsOn, tabOf } from '../dashboard-model/layout.ts';
 import { readUrlState } from './urlState.ts';
 import { chartQuery } from './useChartData.ts';
-
-export const dashboardKey = (slug: string) => ['dashboard', slug];
 
 /**
  * Prefetches a dashboard and its chart data while the page's code is still loading, so that cards render

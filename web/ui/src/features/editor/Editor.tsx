@@ -2,6 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import type { Catalog, ErrorDetail } from '../../api/types.ts';
 import { createEditor, type EditorCallbacks, insertText, setCatalog, showError } from './editorSetup.ts';
+import './editor.css';
 
 export interface EditorHandle {
   insert: (text: string) => void;

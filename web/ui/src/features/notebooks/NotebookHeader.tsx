@@ -4,9 +4,9 @@ import type { Notebook, NotebookAnswer, NotebookSpec } from '../../api/types.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime, timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
+import { type Collaborator, initialsOf } from './collaborators.ts';
 import type { DraftState, NotebookDraft } from './draft.ts';
 import { NotebookMenu } from './NotebookMenu.tsx';
-import { type Collaborator, initialsOf } from './collaborators.ts';
 
 /** The draft of a notebook and its current state. */
 export interface DraftHandle {

@@ -14,6 +14,7 @@ import { CellComments } from './CellComments.tsx';
 import { ChartDialog } from './ChartDialog.tsx';
 import type { Point } from './CodeEditor.tsx';
 import { cellKey } from './cellKeys.ts';
+import type { Collaborator } from './collaborators.ts';
 import { openThreads, useComments } from './comments.ts';
 import { dragHandle, dropTarget } from './drag.ts';
 import { type DraftHandle, NotebookHeader, SaveNotes } from './NotebookHeader.tsx';
@@ -30,11 +31,10 @@ import {
   withValues,
 } from './notebook.ts';
 import { newParameter, Parameters } from './Parameters.tsx';
-import type { Collaborator } from './collaborators.ts';
 import { useRunner, useStoredResults } from './results.ts';
 import { notebookKey, OpenDraft, useNotebookDraft } from './useNotebookDraft.ts';
 import '../builder/builder.css';
-import '../builder/editor.css';
+
 import './notebooks.css';
 
 /** Polling interval for the notebook's run status. */

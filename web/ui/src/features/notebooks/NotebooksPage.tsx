@@ -9,7 +9,6 @@ import { Plus, Upload } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { createNotebook, emptyNotebook, importNotebook } from './store.ts';
-import '../builder/editor.css';
 
 /** Lists notebooks, most recently updated first. */
 export function NotebooksPage() {

@@ -2,7 +2,8 @@ import { simpleDiffString } from 'lib0/diff';
 import { diffSplitBy } from 'lib0/diff/patience';
 import * as Y from 'yjs';
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { isSame, uniqueName } from '../dashboard-model/spec.ts';
+import { isSame } from '../resources/changes.ts';
+import { uniqueName } from '../resources/names.ts';
 import { textOf, withChartsBelowQueries, withText } from './notebook.ts';
 
 type Fields = Record<string, unknown>;

@@ -7,9 +7,9 @@ import {
 import * as Y from 'yjs';
 import { WeirError } from '../../api/client.ts';
 import type { CellProgress, ErrorDetail, NotebookSpec } from '../../api/types.ts';
+import { type Collaborator, collaboratorsIn, presenceStyle } from './collaborators.ts';
 import { NotebookDocument } from './document.ts';
 import { merge } from './merge.ts';
-import { type Collaborator, collaboratorsIn, presenceStyle } from './collaborators.ts';
 import { splitUpdate } from './splitUpdate.ts';
 
 const RETRY_MILLIS = 200;

@@ -1,7 +1,7 @@
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { dateTime, exact, formatCell } from '../../ui/format.ts';
-import { nameFrom, uniqueName } from '../dashboard-model/spec.ts';
 import type { ResultData } from '../charts/data.ts';
+import { nameFrom, uniqueName } from '../resources/names.ts';
 import { JupyterSession, type Magic, parseMagic } from './jupyterSession.ts';
 import {
   CELL_CHARACTERS_MAX,

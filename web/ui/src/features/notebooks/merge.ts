@@ -1,5 +1,6 @@
 import type { NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { isSame, uniqueName } from '../dashboard-model/spec.ts';
+import { isSame } from '../resources/changes.ts';
+import { uniqueName } from '../resources/names.ts';
 import { textOf, withChartsBelowQueries, withText } from './notebook.ts';
 
 /** A text edit: the characters from `from` to `to` are replaced with `insert`. */

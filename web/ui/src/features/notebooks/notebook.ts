@@ -1,5 +1,6 @@
 import type { Notebook, NotebookCell, NotebookSpec } from '../../api/types.ts';
-import { changesOf, isSame, metadataOf, nameFrom, uniqueName } from '../dashboard-model/spec.ts';
+import { changesOf, isSame } from '../resources/changes.ts';
+import { metadataOf, nameFrom, uniqueName } from '../resources/names.ts';
 
 /** These limits match the server's. */
 export const CELLS_MAX = 1000;
@@ -28,7 +29,7 @@ export const characterCount = (spec: NotebookSpec) =>
 function withoutEmpty(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutEmpty);
   if (value === null || typeof value !== 'object') return value;
-  const stored = Object.entries(value)
+  const entries = Object.entries(value)
     .map(([key, each]) => [key, withoutEmpty(each)] as const)
     .filter(([key, each]) => {
       // The empty string is a value of a text parameter; without a default the parameter is NULL.
@@ -36,7 +37,7 @@ function withoutEmpty(value: unknown): unknown {
       const empty = typeof each === 'object' && each !== null && Object.keys(each).length === 0;
       return !empty && each !== undefined && each !== null && each !== '' && each !== false;
     });
-  return Object.fromEntries(stored);
+  return Object.fromEntries(entries);
 }
 
 /** Removes empty and default values, so that versions differ only in what users wrote. */

@@ -1,8 +1,8 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { listNotebooks, loadCatalog, saveNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookSpec } from '../../api/types.ts';
-import { nameFrom } from '../dashboard-model/spec.ts';
-import { createUnique, warehouseName } from '../dashboard-model/save.ts';
+import { createUnique, warehouseName } from '../resources/create.ts';
+import { nameFrom } from '../resources/names.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
 import { notebookKey } from './useNotebookDraft.ts';
 

@@ -1,5 +1,6 @@
 import { type QueryClient, useQueryClient } from '@tanstack/react-query';
 import { createContext, useEffect, useState, useSyncExternalStore } from 'react';
+import { openLiveSocket } from '../../api/index.ts';
 import type { Session } from '../../api/types.ts';
 import { onRunProgress } from './background.ts';
 import { followCells } from './cellKeys.ts';
@@ -37,7 +38,7 @@ function writeUnsaved(key: string, unsaved: Unsaved | null) {
 
 function environmentOf(client: QueryClient, slug: string, key: string): DraftEnvironment {
   return {
-    connect: () => new WebSocket(`${window.location.origin.replace(/^http/, 'ws')}/api/v1/live`),
+    connect: openLiveSocket,
     loadUnsaved: () => readUnsaved(key),
     storeUnsaved: (unsaved) => writeUnsaved(key, unsaved),
     onCellIds: (ids) => followCells(client, slug, ids),

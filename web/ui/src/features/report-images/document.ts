@@ -1,8 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
+import { textWidth } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
 import { type ChartRows, rowsIn } from './card.ts';
 import { CONTENT, GAP, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest, ROW } from './pages.ts';
-import { textWidth } from '../charts/svgText.ts';
 import { columnsOf } from './table.ts';
 
 /** The most rows of a dashboard table that the appendix pages show. */
@@ -65,7 +65,7 @@ function split(table: Table): Table[] {
         title: `${chart.title ?? chart.name} (columns ${range})`,
         columns: chart.columns?.filter(({ name }) => names.includes(name.toLowerCase())),
       },
-      answer: { ...result, columns, rows: result.rows.map((row) => indexes.map((at) => row[at])) },
+      result: { ...result, columns, rows: result.rows.map((row) => indexes.map((at) => row[at])) },
     };
   });
 }

@@ -1,8 +1,8 @@
 // Must be first: the modules below use `Intl` while they load.
 import './intl.ts';
+import { type Measure, measureWith } from '../charts/svgText.ts';
 import { documentOf } from './document.ts';
 import type { RenderRequest } from './pages.ts';
-import { type Measure, measureWith } from '../charts/svgText.ts';
 
 declare global {
   /** The entry point for the Java server: takes a `RenderRequest` as JSON and returns the pages as JSON. */

@@ -1,5 +1,6 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { planChart } from '../charts/plan.ts';
+import { text, truncate } from '../charts/svgText.ts';
 import { layoutOn } from '../dashboard-model/layout.ts';
 import {
   type ChartRows,
@@ -13,7 +14,6 @@ import {
   textHeight,
   textSvg,
 } from './card.ts';
-import { text, truncate } from '../charts/svgText.ts';
 import { columnsOf } from './table.ts';
 
 /** A4 landscape, at a width that matches a dashboard on a typical screen. */

@@ -3,8 +3,8 @@ import { columnFormat, isAmount, tableCell, toNumber } from '../../ui/format.ts'
 import type { Tokens } from '../../ui/theme.ts';
 import type { ResultData } from '../charts/data.ts';
 import { pivot } from '../charts/pivot.ts';
-import { tableColumns } from '../charts/tableColumns.ts';
 import { round, text, textWidth, truncate } from '../charts/svgText.ts';
+import { tableColumns } from '../charts/tableColumns.ts';
 
 export const HEAD_PX = 28;
 export const ROW_PX = 24;

@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { Link } from 'wouter';
-import { loadReport, runReport, saveReport } from '../../api/index.ts';
+import { loadReport, reportFileUrl, runReport, saveReport } from '../../api/index.ts';
 import type { Report } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime, duration, zone } from '../../ui/format.ts';
@@ -42,7 +42,7 @@ export function ReportPage({ slug }: { slug: string }) {
         <span className="grow" />
         {data && (
           <>
-            <a className="btn" href={`/api/v1/reports/${encodeURIComponent(slug)}/file`} download>
+            <a className="btn" href={reportFileUrl(slug)} download>
               Preview
             </a>
             <button

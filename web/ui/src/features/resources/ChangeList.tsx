@@ -1,5 +1,7 @@
+import './resources.css';
+
 /** Lists the differences between two versions, one per line. */
-export function Changes({ lines }: { lines: string[] }) {
+export function ChangeList({ lines }: { lines: string[] }) {
   if (lines.length === 0) return <p>No differences.</p>;
   return (
     <ul className="changes">

@@ -5,10 +5,10 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ago, dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { Changes } from './ChangeList.tsx';
+import { ChangeList } from './ChangeList.tsx';
 import { YamlDialog } from './YamlDialog.tsx';
 import type { Resource } from './yaml.ts';
-import '../builder/editor.css';
+import './resources.css';
 
 /** The versioned resource (a dashboard or notebook) and the operations on its history. */
 interface VersionsDialogProps<R extends Resource> {
@@ -112,7 +112,7 @@ function VersionDetails<R extends Resource>({
   return (
     <>
       <p>Changes since version {chosen}:</p>
-      <Changes lines={changesSince(old)} />
+      <ChangeList lines={changesSince(old)} />
       {restoring.error && <ErrorNote error={restoring.error} />}
       <div className="row">
         <button type="button" className="btn" onClick={() => setYaml(true)}>

@@ -6,6 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Download } from '../../ui/icons.ts';
 import { saveFile } from '../../ui/saveFile.ts';
 import { fromYaml, type Resource, toYaml } from './yaml.ts';
+import './resources.css';
 
 interface YamlDialogProps<R extends Resource> {
   resource: R;

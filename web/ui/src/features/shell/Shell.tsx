@@ -3,10 +3,10 @@ import { useLocation } from 'wouter';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { MenuIcon } from '../../ui/icons.ts';
-import { ShortcutsDialog } from './ShortcutsDialog.tsx';
 import { CommandPalette } from './CommandPalette.tsx';
-import { SECTIONS, sectionOf } from './sections.ts';
+import { ShortcutsDialog } from './ShortcutsDialog.tsx';
 import { SideBar } from './SideBar.tsx';
+import { SECTIONS, sectionOf } from './sections.ts';
 import './shell.css';
 
 const railKey = (workbench: boolean) => `weir.rail.${workbench ? 'workbench' : 'reading'}`;

@@ -1,5 +1,5 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
-import { nameFrom, uniqueName } from '../dashboard-model/spec.ts';
+import { nameFrom, uniqueName } from '../resources/names.ts';
 import {
   type Archive,
   type Fields,

@@ -1,5 +1,5 @@
 import type { FilterSpec } from '../../api/types.ts';
-import { nameFrom, uniqueName } from '../dashboard-model/spec.ts';
+import { nameFrom, uniqueName } from '../resources/names.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
 import { isNullValue, timeFiltersOf } from './conditions.ts';
 import type { Dataset } from './dataset.ts';

@@ -1,5 +1,5 @@
 import type { LayoutItem } from '../../api/types.ts';
-import { nameFrom, uniqueName } from '../dashboard-model/spec.ts';
+import { nameFrom, uniqueName } from '../resources/names.ts';
 import { type Fields, fieldsOf, listOf, textOf } from './archive.ts';
 
 export const GRID_COLUMNS = 12;

@@ -1,5 +1,5 @@
+import type { FileNote } from '../../api/uploads.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import type { FileNote } from './api.ts';
 import { Note } from './Note.tsx';
 import type { Failure } from './OptionFields.tsx';
 

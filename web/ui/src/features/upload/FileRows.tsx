@@ -1,7 +1,7 @@
+import type { FilePreview } from '../../api/uploads.ts';
 import { Cell } from '../../ui/DataTable.tsx';
 import { typeKind } from '../../ui/format.ts';
 import { Key } from '../../ui/icons.ts';
-import type { FilePreview } from './api.ts';
 import { Choice, TextField } from './Choice.tsx';
 import type { Choices, PlannedColumn } from './plan.ts';
 

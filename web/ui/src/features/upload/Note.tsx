@@ -1,5 +1,5 @@
+import type { FileNote } from '../../api/uploads.ts';
 import { CircleAlert, TriangleAlert } from '../../ui/icons.ts';
-import type { FileNote } from './api.ts';
 
 /** Shows a warning or error that the server reported for the file. */
 export function Note({ note: { message, refuses } }: { note: FileNote }) {

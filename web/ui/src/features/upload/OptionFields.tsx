@@ -1,6 +1,6 @@
 import { WeirError } from '../../api/client.ts';
+import type { FileNote, Options } from '../../api/uploads.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import type { FileNote, Options } from './api.ts';
 import { Choice, TextField } from './Choice.tsx';
 import { Note } from './Note.tsx';
 import type { FileOption } from './options.ts';

@@ -3,10 +3,11 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { loadCatalog } from '../../api/index.ts';
 import type { Catalog } from '../../api/types.ts';
+import { previewFile } from '../../api/uploads.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { bytes } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { previewFile } from './api.ts';
+import { FileNotes } from './FileNotes.tsx';
 import { FileRows } from './FileRows.tsx';
 import { LoadedNote } from './LoadedNote.tsx';
 import { LoadProgress } from './LoadProgress.tsx';
@@ -23,7 +24,6 @@ import {
   requestOf,
   type Target,
 } from './plan.ts';
-import { FileNotes } from './FileNotes.tsx';
 import { TargetFields } from './TargetFields.tsx';
 import { useLoad } from './useLoad.ts';
 

@@ -9,8 +9,8 @@ import {
   submitQuery,
 } from '../../api/index.ts';
 import type { QueryStatus } from '../../api/types.ts';
+import { uploadFile } from '../../api/uploads.ts';
 import { tableName } from '../../ui/sql.ts';
-import { uploadFile } from './api.ts';
 import type { Request, Target } from './plan.ts';
 
 /** The progress of a load: first the bytes uploaded, then the status of the load query. */

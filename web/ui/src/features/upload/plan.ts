@@ -1,6 +1,6 @@
 import type { Catalog } from '../../api/types.ts';
+import type { FilePreview, Options } from '../../api/uploads.ts';
 import { quoteIdentifier } from '../../ui/sql.ts';
-import type { FilePreview, Options } from './api.ts';
 
 /** The table that a file is loaded into. */
 export interface Target {

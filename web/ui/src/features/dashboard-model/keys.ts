@@ -1,0 +1,2 @@
+/** The cache key of a dashboard. */
+export const dashboardKey = (slug: string) => ['dashboard', slug];
