@@ -374,6 +374,12 @@ spec:
               uuid:
                 description: Identity of the table in the catalog.
                 type: string
+              warnings:
+                description: Warnings of those loads, such as rounded values, each
+                  after its source. At most 50.
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec

@@ -61,12 +61,13 @@ public final class TableFiller {
       for (TableLoad load : pending) {
         interim.accept(saying(status, table, "fetching " + load.source()));
         TableStatus soFar = status;
-        load(
-            name,
-            load,
-            resourceFile,
-            query -> interim.accept(saying(soFar, table, describe(load, query))));
-        status = TableLoads.loaded(status, load);
+        List<String> warnings =
+            load(
+                name,
+                load,
+                resourceFile,
+                query -> interim.accept(saying(soFar, table, describe(load, query))));
+        status = TableLoads.loaded(status, load, warnings);
       }
       table.setStatus(status);
       return appliers.apply(table, Instant.now());
@@ -78,17 +79,17 @@ public final class TableFiller {
     }
   }
 
-  private void load(
+  private List<String> load(
       String table, TableLoad load, @Nullable String resourceFile, Consumer<JsonNode> progress) {
-    switch (load.location()) {
+    return switch (load.location()) {
       case LoadLocation.BucketObject object -> upload.copy(table, load, object, progress);
       case LoadLocation.Outside outside -> {
         try (FetchedFile file = sources.fetch(outside, load.source(), resourceFile)) {
           file.check(load);
-          upload.load(table, load, file.path(), progress);
+          yield upload.load(table, load, file.path(), progress);
         }
       }
-    }
+    };
   }
 
   private static String describe(TableLoad load, JsonNode query) {
@@ -122,6 +123,7 @@ public final class TableFiller {
         status.bytes(),
         status.files(),
         status.loaded(),
+        status.warnings(),
         lastError);
   }
 }

@@ -64,7 +64,14 @@ final class TableKind implements ContentKind<Table, TableStatus> {
   }
 
   private static Outcome<TableStatus> counted(TableStatus facts) {
-    return Outcome.asSpecified(facts, facts.rows() + (facts.rows() == 1 ? " row" : " rows"));
+    String rows = facts.rows() + (facts.rows() == 1 ? " row" : " rows");
+    List<String> warnings = facts.warnings();
+    if (warnings.isEmpty()) {
+      return Outcome.asSpecified(facts, rows);
+    }
+    String more =
+        warnings.size() == 1 ? "" : " (" + (warnings.size() - 1) + " more in status.warnings)";
+    return Outcome.asSpecified(facts, rows + "; warning: " + warnings.getFirst() + more);
   }
 
   private static String path(Table resource) {
@@ -95,7 +102,15 @@ final class TableKind implements ContentKind<Table, TableStatus> {
         at.path("bytes").asLong(),
         at.path("files").asInt(),
         loaded(at),
+        warnings(resource, stored),
         null);
+  }
+
+  /** Only the status stores warnings: they quote values that readers of the table may not see. */
+  private static List<String> warnings(Table resource, @Nullable JsonNode stored) {
+    TableStatus before = resource.getStatus();
+    List<String> warnings = before == null ? List.of() : before.warnings();
+    return stored == null ? warnings : TableLoads.warningsOf(warnings, loaded(stored));
   }
 
   /** The table itself remembers its loads: a status may be older than what it is about. */
@@ -125,6 +140,7 @@ final class TableKind implements ContentKind<Table, TableStatus> {
         known.bytes(),
         known.files(),
         known.loaded(),
+        known.warnings(),
         lastError);
   }
 

@@ -8,6 +8,7 @@ import dev.weir.crds.table.LoadLocation;
 import dev.weir.crds.table.TableLoad;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -31,24 +32,25 @@ final class TableUpload {
    *
    * @param table {@code namespace.table}
    * @param progress told of the query's status
+   * @return the warnings of the load
    * @throws WeirException the query's failure
    */
-  void load(String table, TableLoad load, Path file, Consumer<JsonNode> progress) {
-    follow(
+  List<String> load(String table, TableLoad load, Path file, Consumer<JsonNode> progress) {
+    return follow(
         api.upload("/api/v1/uploads/" + WeirApi.step(table) + "?" + query(load, file), file),
         load,
         progress);
   }
 
   /** Loads an object of the store; as {@link #load}. */
-  void copy(
+  List<String> copy(
       String table, TableLoad load, LoadLocation.BucketObject object, Consumer<JsonNode> progress) {
     ObjectNode body = WeirApi.object();
     body.put("sql", CopyObject.sql(table, load, object)).put("cache", false);
-    follow(api.post("/api/v1/queries", body), load, progress);
+    return follow(api.post("/api/v1/queries", body), load, progress);
   }
 
-  private void follow(JsonNode begun, TableLoad load, Consumer<JsonNode> progress) {
+  private List<String> follow(JsonNode begun, TableLoad load, Consumer<JsonNode> progress) {
     try {
       JsonNode status = begun;
       String path = "/api/v1/queries/" + WeirApi.step(status.path("id").asText());
@@ -61,6 +63,7 @@ final class TableUpload {
       if (error.isObject()) {
         throw WeirApi.failure(error);
       }
+      return status.path("warnings").valueStream().map(JsonNode::asText).toList();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(

@@ -8,6 +8,7 @@ import java.util.Locale;
 
 /** Which files a table still lacks. Pure. */
 public final class TableLoads {
+  private static final int WARNINGS_MAX = 50;
 
   private TableLoads() {}
 
@@ -35,7 +36,7 @@ public final class TableLoads {
   }
 
   /** {@code status} after {@code load} has been committed. */
-  public static TableStatus loaded(TableStatus status, TableLoad load) {
+  public static TableStatus loaded(TableStatus status, TableLoad load, List<String> warnings) {
     List<String> loaded = new ArrayList<>(status.loaded());
     loaded.add(load.source());
     return new TableStatus(
@@ -47,7 +48,29 @@ public final class TableLoads {
         status.bytes(),
         status.files(),
         loaded,
+        withWarnings(status.warnings(), load.source(), warnings),
         status.lastError());
+  }
+
+  private static List<String> withWarnings(List<String> before, String source, List<String> added) {
+    List<String> all = new ArrayList<>(before);
+    added.forEach(warning -> all.add(prefix(source) + warning));
+    if (all.size() > WARNINGS_MAX) {
+      all.subList(WARNINGS_MAX - 1, all.size()).clear();
+      all.add(prefix(source) + "Further warnings are not shown.");
+    }
+    return all;
+  }
+
+  /** The warnings about those sources. A table that was created again has none of the old ones. */
+  public static List<String> warningsOf(List<String> warnings, List<String> sources) {
+    return warnings.stream()
+        .filter(warning -> sources.stream().anyMatch(source -> warning.startsWith(prefix(source))))
+        .toList();
+  }
+
+  private static String prefix(String source) {
+    return source + ": ";
   }
 
   private static TableLoad load(LoadSource source) {

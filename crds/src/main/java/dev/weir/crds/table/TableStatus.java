@@ -20,11 +20,15 @@ public record TableStatus(
     @JsonPropertyDescription("Compressed bytes of its data files.") @Nullable Long bytes,
     @JsonPropertyDescription("Its data files.") @Nullable Integer files,
     @JsonPropertyDescription("Sources of `load` that were loaded.") List<String> loaded,
+    @JsonPropertyDescription(
+            "Warnings of those loads, such as rounded values, each after its source. At most 50.")
+        List<String> warnings,
     @JsonPropertyDescription("The last failure.") @Nullable String lastError)
     implements WeirStatus {
 
   public TableStatus {
     conditions = Copies.of(conditions);
     loaded = Copies.of(loaded);
+    warnings = Copies.of(warnings);
   }
 }

@@ -21,6 +21,7 @@ import dev.weir.crds.report.ReportStatus;
 import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.role.WarehouseRoleStatus;
 import dev.weir.crds.table.Table;
+import dev.weir.crds.table.TableLoad;
 import dev.weir.crds.table.TableLoads;
 import dev.weir.crds.table.TableStatus;
 import dev.weir.crds.warehouse.Warehouse;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -269,11 +271,40 @@ class ContentAppliersTest {
 
     // And a status that claims more than the table knows is not believed
     table.setStatus(
-        new TableStatus(List.of(), 1L, "default.flights", "u-0", 5L, 9L, 1, List.of(source), null));
+        new TableStatus(
+            List.of(), 1L, "default.flights", "u-0", 5L, 9L, 1, List.of(source), List.of(), null));
     server.set(FLIGHTS, catalog(0, ""));
     assertReady(appliers.apply(table, LATER), "Unknown", "Loading");
     server.set(FLIGHTS, filled.formatted(source));
     assertReady(appliers.apply(table, LATER), "True", "AsSpecified");
+  }
+
+  @Test
+  void shouldRetainTheWarningsOfALoadWhileTheTableHasItsRows() throws IOException {
+    // Given
+    Table table = (Table) add("flights/table.yaml").getFirst().resource();
+    server.set(FLIGHTS, catalog(0, ""));
+    TableStatus empty = (TableStatus) appliers.apply(table, NOW).status();
+    TableLoad load = TableLoads.pending(table.getSpec(), empty).getFirst();
+    table.setStatus(TableLoads.loaded(empty, load, Collections.nCopies(500, "rounded")));
+    String property = "\"properties\":{\"weir.loaded." + load.source() + "\":\"q\",";
+    server.set(FLIGHTS, catalog(5, "").replace("\"properties\":{", property));
+
+    // When
+    table.setStatus((TableStatus) appliers.apply(table, NOW).status());
+    table.setStatus((TableStatus) appliers.apply(table, LATER).status());
+
+    // Then
+    assertThat(table.getStatus().warnings())
+        .hasSize(50)
+        .startsWith(load.source() + ": rounded")
+        .endsWith(load.source() + ": Further warnings are not shown.");
+    assertThat(table.getStatus().conditions())
+        .anyMatch(ready -> ready.message().endsWith("rounded (49 more in status.warnings)"));
+
+    // When the table is created again, then they are gone
+    server.set(FLIGHTS, catalog(0, ""));
+    assertThat(((TableStatus) appliers.apply(table, LATER).status()).warnings()).isEmpty();
   }
 
   @Test

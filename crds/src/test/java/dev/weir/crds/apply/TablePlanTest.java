@@ -166,7 +166,8 @@ class TablePlanTest {
         // Given
         Table moved = table(changed);
         moved.setStatus(
-            new TableStatus(List.of(), 1L, "we\"b.Views", "u", 1L, 1L, 1, List.of(), null));
+            new TableStatus(
+                List.of(), 1L, "we\"b.Views", "u", 1L, 1L, 1, List.of(), List.of(), null));
 
         // When
         TablePlan plan = TablePlan.of(moved, stored);

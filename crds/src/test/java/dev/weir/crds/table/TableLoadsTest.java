@@ -35,7 +35,8 @@ class TableLoadsTest {
   }
 
   private static TableStatus status(long rows, String... loaded) {
-    return new TableStatus(List.of(), 1L, "default.t", "u", rows, 0L, 0, List.of(loaded), null);
+    return new TableStatus(
+        List.of(), 1L, "default.t", "u", rows, 0L, 0, List.of(loaded), List.of(), null);
   }
 
   @Test
@@ -45,7 +46,7 @@ class TableLoadsTest {
 
     // When
     List<TableLoad> all = TableLoads.pending(spec, status(0));
-    TableStatus after = TableLoads.loaded(status(0), all.getFirst());
+    TableStatus after = TableLoads.loaded(status(0), all.getFirst(), List.of());
     List<TableLoad> rest = TableLoads.pending(spec, after);
 
     // Then

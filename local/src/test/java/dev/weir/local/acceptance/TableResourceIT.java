@@ -69,6 +69,31 @@ class TableResourceIT {
         .isEqualTo("[[1,\"London\",\"Ada\"],[2,\"New York\",\"Grace\"]]");
   }
 
+  @Test
+  void shouldShowTheWarningsOfALoadInTheStatus(RunningWeir weir) throws Exception {
+    // Given
+    Files.writeString(folder.resolve("prices.csv"), "id,price\n1,2.125\n");
+    Path file =
+        writeTable(
+            """
+              columns:
+                - { name: id, type: BIGINT }
+                - { name: price, type: "DECIMAL(6,2)" }
+              primaryKey: [id]
+              load:
+                - source: prices.csv
+            """);
+
+    // When
+    Outcome applied = weir.succeed("apply", "-f", file.toString());
+
+    // Then
+    String warning = "prices.csv: line 2, column price: '2.125' is rounded";
+    assertThat(applied.out()).contains(warning);
+    assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
+        .contains("warnings:", "2.125");
+  }
+
   private static JsonNode catalog(RunningWeir weir) {
     return TestingApi.json(weir.api().get("/api/v1/catalog/default/parts"));
   }
