@@ -93,6 +93,11 @@ public final class DuckSession implements SqlSession {
   }
 
   @Override
+  public List<String> warnings() {
+    return plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()).toList();
+  }
+
+  @Override
   public boolean reads(TableIdentifier relation) {
     return plan.resolution().relations().values().stream()
         .anyMatch(read -> read.name().toString().equalsIgnoreCase(relation.toString()));

@@ -19,6 +19,8 @@ import java.time.ZoneOffset;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBAppender;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Copies one column of an external table into the SQL engine. Used for one fetch by one thread. */
 final class FetchedColumn {
   private static final int EXACT_DOUBLE_DIGITS = 15;
+  private static final Pattern NUMBER = Pattern.compile("[\\d.]+");
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
 
@@ -118,6 +121,10 @@ final class FetchedColumn {
       }
       dimensions.set(depth);
     }
+    if (source.source().endsWith("_numeric")
+        && source.elementType().typeId() == Type.TypeID.DOUBLE) {
+      NUMBER.matcher(json).results().forEach(number -> round(number.group()));
+    }
     return json;
   }
 
@@ -132,7 +139,7 @@ final class FetchedColumn {
       return Optional.empty();
     }
     return Optional.of(
-        conversion == Conversion.ROUND_TO_DOUBLE
+        conversion != Conversion.INVALID_DATE_TO_NULL
             ? column
                 + " has numbers that were rounded to DOUBLE, about 15 digits. For exact values, cast it to a decimal type of at most 38 digits in a view in the database."
             : column + " has invalid dates, such as 0000-00-00, which are read as NULL.");

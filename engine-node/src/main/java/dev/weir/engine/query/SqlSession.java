@@ -45,6 +45,9 @@ public interface SqlSession extends AutoCloseable {
   /** Whether the rows of its tables decide which columns it has: PIVOT without a list of values. */
   boolean hasColumnsOfRows();
 
+  /** Warnings about values of external tables that were rounded or converted when fetched. */
+  List<String> warnings();
+
   /** A failure of the connection as an error with a code and its place in the caller's text. */
   WeirException failure(SQLException e);
 

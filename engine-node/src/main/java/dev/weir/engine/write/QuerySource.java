@@ -124,6 +124,7 @@ final class QuerySource {
       String sql = query.rows() == null ? session.sql() : query.rows().placed(session.sql());
       List<Map.Entry<String, String>> columns =
           MappedSource.describe(run, session.connection(), sql);
+      session.warnings().forEach(run::warn);
       return new OpenQuery(
           session, sql, columns.subList(0, columns.size() - (numbered ? 1 : 0)), numbered);
     } catch (SQLException failure) {

@@ -43,6 +43,11 @@ final class StatementRun {
     this.parameters = context.request().parameters();
   }
 
+  /** Adds a warning to the result of the statement. */
+  void warn(String warning) {
+    progress.warn(warning);
+  }
+
   /** Reads what a statement answers. */
   @FunctionalInterface
   interface Reader<T> {

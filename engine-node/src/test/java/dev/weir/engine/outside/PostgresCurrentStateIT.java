@@ -58,6 +58,8 @@ class PostgresCurrentStateIT {
         CREATE TABLE boards (id int, a int[], b text[][], j jsonb[]);
         INSERT INTO boards VALUES (1, '{{5,6},{7,NULL}}', '{{a},{"[b"}}', ARRAY['[1]'::jsonb]), (2, '{}', NULL, NULL),
           (3, '{9}', NULL, NULL);
+        CREATE TABLE ledger (id int, n numeric, ns numeric[]);
+        INSERT INTO ledger VALUES (1, 0.25, '{0.25,NaN}'), (2, 12345678901234567.89, '{1,12345678901234567.89}');
         CREATE TYPE public.money AS (amount int, currency text);
         CREATE TABLE prices (id int, p public.money); INSERT INTO prices VALUES (1, ROW(1, NULL)), (2, NULL);
         GRANT USAGE ON SCHEMA hr, "Hr" TO reader;
@@ -228,6 +230,24 @@ class PostgresCurrentStateIT {
         .isEqualTo("[['1999.99',['1.50'],'123400','0.00012',['12345678901234567890123.4567']]]");
     assertThat(rows("SELECT sum(m) FROM db.public.sums")).isEqualTo("[['1999.98']]");
     assertFails("SELECT d FROM db.public.sums", ErrorCode.VALUE_ERROR, "NaN");
+  }
+
+  @Test
+  void shouldWarnIfAWriteStoresARoundedNumber() {
+    String exact = "CREATE TABLE book PRIMARY KEY (id) AS FROM db.public.ledger WHERE id = 1";
+    assertThat(node.administer(exact).status().warnings()).isEmpty();
+
+    for (String write :
+        List.of(
+            "CREATE TABLE book_2 PRIMARY KEY (id) AS FROM db.public.ledger",
+            "INSERT INTO book FROM db.public.ledger WHERE id = 2",
+            "INSERT INTO book FROM db.public.ledger ON CONFLICT DO UPDATE SET n = excluded.n",
+            "UPDATE book SET n = (SELECT max(n + ns[1]) FROM db.public.ledger)")) {
+      assertThat(node.administer(write).status().warnings())
+          .as(write)
+          .anyMatch(warning -> warning.matches("The column n of db.public.ledger .* rounded.*"))
+          .anyMatch(warning -> warning.matches("The column ns of db.public.ledger .* rounded.*"));
+    }
   }
 
   @Test

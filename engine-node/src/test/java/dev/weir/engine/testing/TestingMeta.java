@@ -105,6 +105,10 @@ public final class TestingMeta extends MetaServiceGrpc.MetaServiceImplBase
   }
 
   private Relation relation(String principal, TableName name) {
+    if (name.getName().isEmpty()) {
+      // A request for the privileges on a namespace.
+      return Relation.newBuilder().setName(name).setPolicy(EVERYTHING).build();
+    }
     TableIdentifier id =
         TableIdentifier.of(
             Namespace.of(name.getNamespaceList().toArray(String[]::new)), name.getName());
