@@ -74,6 +74,7 @@ public record ColumnFormat(
       case "TIME" -> time(text);
       case "BLOB" -> base64 ? bytes(text) : text;
       case "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> timestamp(text);
+      case "", "STRUCT", "MAP" -> LongJsonNumbers.quote(text);
       default -> text;
     };
   }

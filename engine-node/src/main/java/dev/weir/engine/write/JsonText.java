@@ -31,6 +31,16 @@ final class JsonText {
     if (type.typeId() == TypeID.STRING) {
       return "(" + json + " ->> '$')";
     }
+    if (type.typeId() == TypeID.DECIMAL) {
+      // Through text: the cast of a JSON number yields the binary digits of a double.
+      return "CAST((" + json + " ->> '$') AS " + name(type) + ")";
+    }
+    if (type.typeId() == TypeID.INTEGER || type.typeId() == TypeID.LONG) {
+      // A number with more digits than a double arrives as a string, which may have a fraction.
+      return ("CASE json_type(%1$s) WHEN 'VARCHAR' THEN CAST((%1$s ->> '$') AS %2$s)"
+              + " ELSE CAST(%1$s AS %2$s) END")
+          .formatted(json, name(type));
+    }
     if (!needsTraversal(type)) {
       return "CAST(" + json + " AS " + name(type) + ")";
     }
@@ -76,7 +86,7 @@ final class JsonText {
   /** Whether a cast is not enough: it reads no Base64, and refuses objects that lack a key. */
   private static boolean needsTraversal(Type type) {
     return switch (type.typeId()) {
-      case BINARY, FIXED, STRUCT -> true;
+      case BINARY, FIXED, INTEGER, LONG, DECIMAL, STRUCT -> true;
       case LIST -> needsTraversal(type.asListType().elementType());
       case MAP -> needsTraversal(type.asMapType().valueType());
       default -> false;

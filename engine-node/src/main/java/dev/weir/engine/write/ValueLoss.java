@@ -64,8 +64,10 @@ enum ValueLoss {
     }
   };
 
-  /** Significant digits that identify every DOUBLE. */
-  private static final int DOUBLE_DIGITS = 17;
+  /** Significant digits that every DOUBLE retains. */
+  private static final int DOUBLE_DIGITS = 15;
+
+  private static final int PRINTED_DIGITS_MAX = 100;
 
   /** The condition for a scalar value; null if no value of the source type has this loss. */
   abstract @Nullable String condition(String value, String source, Type target);
@@ -198,9 +200,23 @@ enum ValueLoss {
           .formatted(value, cast, text(cast));
     }
     return source.equals("VARCHAR")
-        ? "CASE WHEN %s THEN %s ELSE length(trim(regexp_replace(%s, '[eE].*|\\D', '', 'g'), '0')) > %s END"
-            .formatted(matches(value, "^-?\\d+$"), integer, value, DOUBLE_DIGITS)
+        ? "CASE WHEN %s THEN coalesce(%s, %3$s) ELSE %3$s END"
+            .formatted(matches(value, "^-?\\d+$"), integer, changesDigits(value, cast))
         : null;
+  }
+
+  /** Programs print a double in its shortest form or with more digits: 0.10000000000000001. */
+  private static String changesDigits(String text, String cast) {
+    String written = digits(text);
+    String printed =
+        "printf('%%.' || least(length(%s) - 1, %d) || 'e', %s)"
+            .formatted(written, PRINTED_DIGITS_MAX, cast);
+    return "CASE WHEN length(%1$s) > %2$d THEN %1$s NOT IN (%3$s, %4$s) ELSE %5$s = 0 AND %1$s <> '' END"
+        .formatted(written, DOUBLE_DIGITS, digits(text(cast)), digits(printed), cast);
+  }
+
+  private static String digits(String text) {
+    return "trim(regexp_replace(" + text + ", '[eE].*|\\D', '', 'g'), '0')";
   }
 
   private static boolean isInteger(String type) {

@@ -67,6 +67,7 @@ class LossCheckIT {
       DATE                   | parquet | TIMESTAMP '2030-01-02 03:04:05' | 2030-01-02 03:04:05
       TIME                   | parquet | TIMESTAMP '2030-01-02 03:04:05' | 2030-01-02 03:04:05
       STRUCT(a BIGINT[])     | json    | {"a": [1, 7.25]}                | 7.25
+      BIGINT[]               | json    | [4503599627370497.5]            | 4503599627370497.5
       MAP(VARCHAR, DATE)     | json    | {"k": "2030-01-02 03:04:05"}    | 2030-01-02 03:04:05
       TIMESTAMP[]            | json    | ["2030-01-02 03:04:05+02"]      | 2030-01-02 03:04:05+02
       """)
@@ -92,6 +93,10 @@ class LossCheckIT {
       DOUBLE                 | parquet | 12345678901234567.891                        | 12345678901234567.891
       TIMESTAMP              | parquet | TIMESTAMP_NS '2030-01-02 03:04:05.000000006' | 2030-01-02 03:04:05.000000006
       STRUCT(a DECIMAL(5,1)) | json    | {"a": 0.25}                                  | 0.25
+      DOUBLE[]               | json    | [0.1234567890123456789012]                   | 0.1234567890123456789012
+      STRUCT(a DOUBLE)       | json    | {"a": 1234567890123456.7}                    | 1234567890123456.7
+      DOUBLE[]               | json    | [1e-400]                                     | 1e-400
+      DECIMAL(9,2)[]         | json    | [0.50000000000000000001]                     | 0.50000000000000000001
       DOUBLE[]               | json    | [0.5, 9007199254740993]                      | 9007199254740993
       """)
   void shouldReportARoundedValue(String type, String format, String value, String shown)
@@ -126,6 +131,11 @@ class LossCheckIT {
       DOUBLE                      | parquet | 18.99                              | 18.99
       DATE                        | parquet | TIMESTAMP_NS '2030-01-02 00:00:00' | 2030-01-02
       STRUCT(a INT)               | parquet | {'A': 1, 'b': NULL::INT}           | {'a': 1}
+      DECIMAL(38,22)[]            | json    | [0.1234567890123456789012, 0.1]    | [0.1234567890123456789012, 0.1000000000000000000000]
+      STRUCT(a DECIMAL(30,2))     | json    | {"a": 12345678901234567890.12}     | {'a': 12345678901234567890.12}
+      MAP(VARCHAR, VARCHAR)       | json    | {"a": 1.00000000000000000001}      | {a=1.00000000000000000001}
+      BIGINT[]                    | json    | [9007199254740993.0, 2]            | [9007199254740993, 2]
+      DOUBLE[]                    | json    | [0.10000000000000001, NaN, 0.0]    | [0.1, nan, 0.0]
       STRUCT(a INT[], b DOUBLE[]) | json    | {"a": [1.0, null], "b": [0.1]}     | {'a': [1, NULL], 'b': [0.1]}
       """)
   void shouldLoadAValueThatFits(String type, String format, String value, String stored)
