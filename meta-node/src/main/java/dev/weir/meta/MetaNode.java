@@ -38,6 +38,8 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.iceberg.io.FileIO;
 
 /**
@@ -141,8 +143,9 @@ public final class MetaNode implements AutoCloseable {
    * @param state for {@link #copyFile}
    * @param folder key prefix of all tables, no slash at either end
    * @param keys in the object store; some may be missing
+   * @param incomplete locations of the tables that reference files elsewhere, which are omitted
    */
-  public record Copy(byte[] state, String folder, List<String> keys) {}
+  public record Copy(byte[] state, String folder, List<String> keys, Set<String> incomplete) {}
 
   /** Copies the catalog. What it names may be removed by the next commit. */
   public Copy copy() {
@@ -154,13 +157,14 @@ public final class MetaNode implements AutoCloseable {
               return StateCopy.of(view);
             });
     String folder = store.locationOf(config.warehouseFolder()) + "/";
+    Set<String> incomplete = new TreeSet<>();
     // A registered table may name files elsewhere, which Weir does not read either.
     List<String> keys =
-        NamedFiles.of(relations, io).stream()
+        NamedFiles.of(relations, io, incomplete::add).stream()
             .filter(location -> TableFolder.holds(folder, location))
             .map(store::keyOf)
             .toList();
-    return new Copy(state, config.warehouseFolder(), keys);
+    return new Copy(state, config.warehouseFolder(), keys, incomplete);
   }
 
   /**

@@ -1,12 +1,14 @@
 package dev.weir.engine.write;
 
 import dev.weir.storage.ObjectStore;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.iceberg.ManifestFile;
@@ -89,12 +91,17 @@ final class OrphanSweep {
       }
     }
     if (!orphans.isEmpty()) {
-      for (Table table : tables()) {
-        String folder = store.keyOf(table.location()) + "/";
-        if (orphans.stream().anyMatch(key -> key.startsWith(folder))) {
+      List<Table> tables = new ArrayList<>();
+      List<LocationGuard> guards = new ArrayList<>();
+      addTables(Namespace.empty(), tables, guards);
+      for (Table table : tables) {
+        LocationGuard guard = LocationGuard.inStore(table.name(), table.location(), store);
+        if (guard != null && orphans.stream().anyMatch(guard::holds)) {
+          guards.add(guard);
           keepNamed(table, orphans);
         }
       }
+      orphans.removeIf(key -> guards.stream().noneMatch(guard -> guard.holds(key)));
       store.delete(orphans);
     }
     return orphans.size();
@@ -127,14 +134,14 @@ final class OrphanSweep {
     }
   }
 
-  private List<Table> tables() {
-    List<Table> tables = new ArrayList<>();
-    addTables(Namespace.empty(), tables);
-    return tables;
-  }
-
-  private void addTables(Namespace parent, List<Table> tables) {
+  /**
+   * @param guards receives those of the namespaces, which hold the files of uncommitted tables
+   */
+  private void addTables(Namespace parent, List<Table> tables, List<LocationGuard> guards) {
     for (Namespace namespace : namespaces.listNamespaces(parent)) {
+      Optional.ofNullable(namespaces.loadNamespaceMetadata(namespace).get("location"))
+          .map(location -> LocationGuard.inStore(namespace + ".*", location, store))
+          .ifPresent(guards::add);
       for (TableIdentifier name : catalog.listTables(namespace)) {
         try {
           tables.add(catalog.loadTable(name));
@@ -142,7 +149,7 @@ final class OrphanSweep {
           continue;
         }
       }
-      addTables(namespace, tables);
+      addTables(namespace, tables, guards);
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.weir.engine.query.QueryContext;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.StorageFailures;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +55,14 @@ public final class Vacuum {
    * @param skipped why the table was not searched; null if it was
    */
   public record Finding(String name, List<ObjectInfo> orphans, @Nullable String skipped) {
+    /** Every file that VACUUM lists or deletes passes the guard here. */
+    private static Finding within(LocationGuard guard, List<ObjectInfo> files, int room) {
+      return new Finding(
+          guard.table(),
+          files.stream().filter(file -> guard.holds(file.key())).limit(room).toList(),
+          null);
+    }
+
     public long bytes() {
       return orphans.stream().mapToLong(ObjectInfo::size).sum();
     }
@@ -128,8 +137,8 @@ public final class Vacuum {
       if (!folder.equals(folderOf(current.location()))) {
         return skipped(table, "it was replaced or moved meanwhile");
       }
-      List<ObjectInfo> orphans = search.inTable(folder, current).stream().limit(room).toList();
-      return new Finding(table.table().toString(), orphans, null);
+      LocationGuard guard = new LocationGuard(table.table().toString(), folder);
+      return Finding.within(guard, search.inTable(folder, current), room);
     } catch (RuntimeException failure) {
       if (failure instanceof WeirException || StorageFailures.isUnavailable(failure)) {
         throw failure;
@@ -158,9 +167,9 @@ public final class Vacuum {
                 ? List.of()
                 : search.inUncommittedTables(
                     folder, other -> tables.stream().anyMatch(table -> table.overlaps(other)));
-        if (!orphans.isEmpty()) {
-          findings.add(
-              new Finding(namespace + ".*", orphans.stream().limit(room(findings)).toList(), null));
+        if (folder != null && !orphans.isEmpty()) {
+          LocationGuard guard = new LocationGuard(namespace + ".*", folder);
+          findings.add(Finding.within(guard, orphans, room(findings)));
         }
         searchNamespaces(namespace, tables, search, caller, findings);
       } catch (NoSuchNamespaceException dropped) {
@@ -235,11 +244,8 @@ public final class Vacuum {
   }
 
   private @Nullable String folderOf(String location) {
-    try {
-      return store.keyOf(location.replaceFirst("/+$", "")) + "/";
-    } catch (IllegalArgumentException outside) {
-      return null;
-    }
+    LocationGuard guard = LocationGuard.inStore(location, location, store);
+    return guard == null ? null : guard.location();
   }
 
   private void delete(Finding finding) {

@@ -3,10 +3,13 @@ package dev.weir.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PutCondition;
 import dev.weir.storage.UncalledHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
@@ -14,6 +17,8 @@ import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.ManifestWriter;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.inmemory.InMemoryCatalog;
 import org.apache.iceberg.io.CloseableIterable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,5 +150,35 @@ class StrangeFilesIT {
     Table mine = db.table("mine");
     mine.manageSnapshots().rollbackTo(good).commit();
     assertThat(db.rows("SELECT v FROM mine")).containsExactly("own");
+  }
+
+  @Test
+  void shouldSweepOnlyTheFilesInsideOfALocation() throws Exception {
+    // Given the journal of a killed write with two orphans, a live file and a foreign file
+    ObjectStore store = db.engine().warehouse().store();
+    InMemoryCatalog catalog = db.engine().warehouse().meta().catalog();
+    catalog.createNamespace(Namespace.of("n"), Map.of("location", store.locationOf("n")));
+    String orphan = store.keyOf(db.table("mine").location()) + "/data/orphan.parquet";
+    String uncommitted = "n/new/data/orphan.parquet";
+    String live = store.keyOf(fileOf("secret").location());
+    String foreign = "n-2/data/foreign.parquet";
+    for (String key : List.of(orphan, uncommitted, foreign)) {
+      var unused = store.put(key, new byte[1], PutCondition.NONE);
+    }
+    Path root = folder.resolve("killed");
+    try (Staging staging = Staging.open(root);
+        StagedWork work = staging.begin("q")) {
+      work.journal(List.of(orphan, uncommitted, live, foreign));
+      work.keepJournal();
+    }
+
+    // When
+    new OrphanSweep(store, catalog, catalog).sweep(root, Long.MIN_VALUE);
+
+    // Then
+    assertThat(store.head(orphan)).isEmpty();
+    assertThat(store.head(uncommitted)).isEmpty();
+    assertThat(store.head(live)).isPresent();
+    assertThat(store.head(foreign)).isPresent();
   }
 }

@@ -53,6 +53,7 @@ public final class BackupRun {
   private final AtomicLong filesCopied = new AtomicLong();
   private final AtomicLong bytesCopied = new AtomicLong();
   private final AtomicLong bytesNoted = new AtomicLong();
+  private List<String> incomplete = List.of();
 
   /**
    * @param progress is told how many files and bytes have been copied
@@ -69,8 +70,14 @@ public final class BackupRun {
    * @param filesCopied that no earlier backup had
    * @param missing files that tables name and the store does not have: these tables were damaged
    *     before
+   * @param incomplete locations of the tables whose files elsewhere were not copied
    */
-  public record Made(Backup backup, long filesCopied, long bytesCopied, Set<String> missing) {}
+  public record Made(
+      Backup backup,
+      long filesCopied,
+      long bytesCopied,
+      Set<String> missing,
+      List<String> incomplete) {}
 
   /**
    * Makes the backup. When it fails, the next one goes on with what was copied.
@@ -90,7 +97,7 @@ public final class BackupRun {
         if (gone.equals(missing)) {
           Backup backup = new Backup(Backup.FORMAT, id, files);
           place.save(backup);
-          return new Made(backup, filesCopied.get(), bytesCopied.get(), gone);
+          return new Made(backup, filesCopied.get(), bytesCopied.get(), gone, incomplete);
         }
         if (points == POINTS_MAX) {
           throw new WeirException(
@@ -120,6 +127,7 @@ public final class BackupRun {
 
   private List<NamedFile> copyPoint(String id, List<Backup.File> files) throws IOException {
     List<NamedFile> tables = List.of();
+    incomplete = List.of();
     try (ZipInputStream point = new ZipInputStream(source.point())) {
       for (ZipEntry entry = point.getNextEntry(); entry != null; entry = point.getNextEntry()) {
         if (entry.getName().equals(BackupSource.TABLES)) {
@@ -129,6 +137,8 @@ public final class BackupRun {
                   .readValues(point)) {
             tables = lines.readAll();
           }
+        } else if (entry.getName().equals(BackupSource.INCOMPLETE)) {
+          incomplete = List.of(json.readValue(point.readAllBytes(), String[].class));
         } else {
           String key = BackupPlace.FILES + entry.getName() + "/" + id;
           files.add(copy(entry.getName(), key, System.currentTimeMillis(), point));

@@ -10,6 +10,12 @@ public interface BackupSource {
   String TABLES = "tables.jsonl";
 
   /**
+   * The entry of {@link #point} with the tables that reference files outside of their location, as
+   * a JSON array of locations. Absent if there are none.
+   */
+  String INCOMPLETE = "incomplete-tables.json";
+
+  /**
    * A file of a table, which never changes.
    *
    * @param key in the object store

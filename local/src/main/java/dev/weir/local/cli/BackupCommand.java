@@ -116,6 +116,12 @@ final class BackupCommand implements Callable<Integer> {
         List<String> ids = backups.ids();
         backups.delete(ids.subList(0, Math.max(0, ids.size() - keep)));
       }
+      for (String table : made.incomplete()) {
+        System.err.println(
+            "Warning: the table at "
+                + table
+                + " references files outside of its location. They were not copied for it.");
+      }
       for (String file : made.missing()) {
         System.err.println("Missing, so that a table is damaged: " + file);
       }

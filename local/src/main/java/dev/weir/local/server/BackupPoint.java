@@ -46,6 +46,10 @@ final class BackupPoint {
       MetaNode.Copy meta = node.metaNode().copy();
       zip.putNextEntry(new ZipEntry(relative(folder, MetaNode.copyFile(folder.meta()))));
       zip.write(meta.state());
+      if (!meta.incomplete().isEmpty()) {
+        zip.putNextEntry(new ZipEntry(BackupSource.INCOMPLETE));
+        zip.write(new ObjectMapper().writeValueAsBytes(meta.incomplete()));
+      }
       zip.putNextEntry(new ZipEntry(BackupSource.TABLES));
       addTables(node.store(), meta, zip);
     }

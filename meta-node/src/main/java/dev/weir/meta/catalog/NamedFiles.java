@@ -3,12 +3,14 @@ package dev.weir.meta.catalog;
 import dev.weir.meta.state.Keys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.PartitionStatisticsFile;
@@ -42,14 +44,22 @@ public final class NamedFiles {
     return relations;
   }
 
-  /** The locations of their files, of every snapshot. */
-  public static Set<String> of(List<RelationRecord> relations, FileIO io) {
+  /**
+   * The locations of their files, of every snapshot.
+   *
+   * @param foreign receives the location of a table for each file outside of it, which is neither
+   *     read nor returned
+   */
+  public static Set<String> of(
+      List<RelationRecord> relations, FileIO io, Consumer<String> foreign) {
     Set<String> files = new LinkedHashSet<>();
     for (RelationRecord relation : relations) {
       files.add(relation.getMetadataLocation());
       if (!relation.getView()) {
         try {
-          addFiles(TableMetadataParser.read(io, relation.getMetadataLocation()), io, files);
+          TableMetadata table = TableMetadataParser.read(io, relation.getMetadataLocation());
+          LocationGuard guard = new LocationGuard(table.location(), table.location());
+          addFiles(table, io, new GuardedFiles(guard, files, foreign));
         } catch (NotFoundException missing) {
           continue;
         }
@@ -58,14 +68,26 @@ public final class NamedFiles {
     return files;
   }
 
-  private static void addFiles(TableMetadata table, FileIO io, Set<String> files) {
+  private record GuardedFiles(LocationGuard guard, Set<String> files, Consumer<String> foreign) {
+    /** Whether the file is the table's own and was not known yet. */
+    boolean add(String file) {
+      if (!guard.holds(file)) {
+        foreign.accept(guard.table());
+        return false;
+      }
+      return files.add(file);
+    }
+  }
+
+  private static void addFiles(TableMetadata table, FileIO io, GuardedFiles files) {
     table.statisticsFiles().stream().map(StatisticsFile::path).forEach(files::add);
     table.partitionStatisticsFiles().stream()
         .map(PartitionStatisticsFile::path)
         .forEach(files::add);
     for (Snapshot snapshot : table.snapshots()) {
-      if (snapshot.manifestListLocation() != null) {
-        files.add(snapshot.manifestListLocation());
+      String list = snapshot.manifestListLocation();
+      if (list != null && !files.add(list)) {
+        continue;
       }
       try {
         for (ManifestFile manifest : snapshot.allManifests(io)) {
@@ -80,7 +102,7 @@ public final class NamedFiles {
   }
 
   private static void addFiles(
-      ManifestFile manifest, TableMetadata table, FileIO io, Set<String> files) {
+      ManifestFile manifest, TableMetadata table, FileIO io, GuardedFiles files) {
     try (CloseableIterable<String> paths =
         ManifestFiles.readPaths(manifest, io, table.specsById())) {
       paths.forEach(files::add);

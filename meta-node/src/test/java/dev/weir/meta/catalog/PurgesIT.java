@@ -13,9 +13,13 @@ import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.io.FileIO;
@@ -98,6 +102,35 @@ class PurgesIT {
       assertThat(again.dropTable(NAME, false)).isTrue();
       assertThat(isNothingLeft()).isTrue();
       assertThat(files()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void shouldListForABackupOnlyTheFilesInsideOfATablesLocation() {
+    try (Purges purges = Purges.start(raft, io)) {
+      // Given
+      WeirCatalog catalog = catalog(purges);
+      catalog.createNamespace(NAME.namespace());
+      Table table = catalog.createTable(NAME, SCHEMA);
+      String own = table.location() + "/data/own.parquet";
+      String foreign = table.location() + "-2/data/foreign.parquet";
+      for (String file : List.of(own, foreign)) {
+        DataFiles.Builder data = DataFiles.builder(table.spec()).withPath(file);
+        table
+            .newAppend()
+            .appendFile(data.withFileSizeInBytes(1).withRecordCount(1).build())
+            .commit();
+      }
+      List<String> incomplete = new ArrayList<>();
+
+      // When
+      Set<String> files =
+          NamedFiles.of(
+              raft.read(view -> NamedFiles.relations(view, "default")), io, incomplete::add);
+
+      // Then
+      assertThat(files).contains(own).doesNotContain(foreign);
+      assertThat(incomplete).containsOnly(table.location());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.storage.iceberg;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.ObjectStore;
 import java.io.Serializable;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Snapshot;
@@ -24,6 +25,19 @@ public record LocationGuard(String table, String location) implements Serializab
 
   public static LocationGuard of(Table table) {
     return new LocationGuard(table.name(), table.location());
+  }
+
+  /**
+   * A guard for the keys of a store, for callers that list files instead of following references.
+   *
+   * @return null if the location is outside of the store
+   */
+  public static @Nullable LocationGuard inStore(String name, String location, ObjectStore store) {
+    try {
+      return new LocationGuard(name, store.keyOf(location.replaceFirst("/+$", "")) + "/");
+    } catch (IllegalArgumentException outside) {
+      return null;
+    }
   }
 
   public boolean holds(String file) {
