@@ -2,8 +2,10 @@ package dev.weir.engine.outside;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -72,8 +74,21 @@ public record ConnectionSettings(
       ConnectionGuard.check(settings);
       return settings;
     } catch (JsonProcessingException e) {
-      throw invalid("the settings of the connection cannot be read: " + e.getOriginalMessage(), e);
+      throw invalid("the settings of the connection cannot be read: " + describe(e), null);
     }
+  }
+
+  /** The parser's own message names Java classes, and may quote a password. */
+  private static String describe(JsonProcessingException failure) {
+    if (failure instanceof UnrecognizedPropertyException unknown) {
+      return "there is no setting " + unknown.getPropertyName();
+    }
+    if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+      return "the value of " + mapping.getPath().getFirst().getFieldName() + " is not valid";
+    }
+    return failure instanceof JsonMappingException
+        ? "a required setting is missing"
+        : "they are not valid JSON";
   }
 
   /** What {@link #parse} reads. */

@@ -116,4 +116,20 @@ class ConnectionGuardTest {
           .isInstanceOf(WeirException.class);
     }
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {"type": "PostgreSQL", "password": "s3cret"} | there is no setting password
+      {"type": "PostgreSQL", "port": "s3cret"}     | the value of port is not valid
+      {"type": "s3cret"}                           | the value of type is not valid
+      {"type": "PostgreSQL", "password": s3cret}   | they are not valid JSON
+      """)
+  void shouldNameAWrongSettingWithoutItsValueOrAClass(String json, String problem) {
+    assertThatThrownBy(() -> ConnectionSettings.parse("db", json))
+        .hasMessageEndingWith("cannot be read: " + problem)
+        .hasNoCause();
+  }
 }
