@@ -111,13 +111,15 @@ public final class Pictures {
   }
 
   private byte[] png(Page page, int width, int height) {
-    SVGDocument svg = parse(page);
+    SVGDocument svg = parse(page, false);
     BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
     Graphics2D graphics = image.createGraphics();
     graphics.setColor(Color.WHITE);
     graphics.fillRect(0, 0, width, height);
     double scale = (double) width / page.width();
     graphics.scale(scale, scale);
+    // The output works on a copy of the graphics, which later hints do not reach.
+    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
     render(svg, page, graphics, Output.createForGraphics(graphics));
     graphics.dispose();
     try (ByteArrayOutputStream out = new ByteArrayOutputStream()) {
@@ -155,7 +157,7 @@ public final class Pictures {
     float scale = PDRectangle.A4.getHeight() / page.width();
     PDPage sheet = new PDPage(new PDRectangle(PDRectangle.A4.getHeight(), page.height() * scale));
     document.addPage(sheet);
-    SVGDocument svg = parse(page);
+    SVGDocument svg = parse(page, true);
     PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, page.width(), page.height());
     TextLayer texts = new TextLayer(graphics);
     render(svg, page, graphics, texts);
@@ -167,9 +169,10 @@ public final class Pictures {
     }
   }
 
-  private SVGDocument parse(Page page) {
+  private SVGDocument parse(Page page, boolean searchable) {
     String text =
-        TextOutlines.replace(page.svg(), fonts()).replace(SEMI_BOLD, "font-family:Inter SemiBold;");
+        TextOutlines.replace(page.svg(), fonts(), searchable)
+            .replace(SEMI_BOLD, "font-family:Inter SemiBold;");
     return Objects.requireNonNull(
         new SVGLoader()
             .load(

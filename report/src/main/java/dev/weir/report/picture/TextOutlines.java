@@ -28,18 +28,22 @@ final class TextOutlines {
 
   private TextOutlines() {}
 
-  /** An invisible copy of each text remains for {@link TextLayer}; JSVG skips one of opacity 0. */
-  static String replace(String svg, Fonts fonts) {
+  /**
+   * @param searchable whether an invisible copy of each text remains for {@link TextLayer}; JSVG
+   *     skips one of opacity 0. In a bitmap, the copy of an emoji would overwrite other characters.
+   */
+  static String replace(String svg, Fonts fonts, boolean searchable) {
     return TEXT.matcher(svg)
         .replaceAll(
             text ->
                 Matcher.quoteReplacement(
                     fonts.isSimple(text.group(2))
                         ? text.group()
-                        : outline(attributes(text.group(1)), text.group(2), fonts)));
+                        : outline(attributes(text.group(1)), text.group(2), fonts, searchable)));
   }
 
-  private static String outline(Map<String, String> attributes, String content, Fonts fonts) {
+  private static String outline(
+      Map<String, String> attributes, String content, Fonts fonts, boolean searchable) {
     String style = take(attributes, "style", "");
     Matcher pixels = SIZE.matcher(style);
     double size = pixels.find() ? Double.parseDouble(pixels.group(1)) : SIZE_DEFAULT;
@@ -58,6 +62,9 @@ final class TextOutlines {
     attributes.forEach((name, value) -> svg.append(' ').append(name + "=\"" + value + '"'));
     svg.append("><path d=\"");
     append(svg, layout.getOutline(AffineTransform.getTranslateInstance(x, y)));
+    if (!searchable) {
+      return svg + "\"/></g>";
+    }
     return svg
         + "\"/><text x=\"%s\" y=\"%s\" style=\"%s\" stroke=\"none\" fill-opacity=\"0.001\">%s</text></g>"
             .formatted(round(x), round(y), style, content);

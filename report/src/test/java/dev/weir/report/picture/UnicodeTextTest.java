@@ -3,6 +3,8 @@ package dev.weir.report.picture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -65,6 +68,20 @@ class UnicodeTextTest {
   @CsvSource({"働, 畑", "한, 글", "😀, 🚀", "ก, ข", "ব, ক", "Ⴀ, ა", "ሀ, ሁ"})
   void shouldRenderDifferentCharactersDifferently(String one, String other) {
     assertThat(Arrays.equals(png(one), png(other))).isFalse();
+  }
+
+  @Test
+  void shouldNotLetAnEmojiOverwriteTheCharactersBeforeIt() throws IOException {
+    // Three characters of 12 pixels, at two pixels each.
+    int[] plain = pixels("警報機", 72);
+
+    assertThat(pixels("警報機 🚀", 72)).isEqualTo(plain);
+    assertThat(Arrays.stream(plain).distinct().count()).as("antialiased").isGreaterThan(10);
+  }
+
+  private static int[] pixels(String text, int width) throws IOException {
+    BufferedImage image = ImageIO.read(new ByteArrayInputStream(png(text)));
+    return image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
   }
 
   private static byte[] png(String text) {
