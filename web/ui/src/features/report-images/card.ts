@@ -93,10 +93,19 @@ function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: n
     plan.notices.push(`Showing the first ${fit} of ${columns.length} columns.`);
     columns = columns.slice(0, fit);
   }
-  return { columns, lines: noticeLines(plan.notices, width) };
+  return { columns, notices: plan.notices, lines: noticeLines(plan.notices, width) };
 }
 
-function rowsSvg(spec: ChartSpec, data: ResultData, width: number, height: number): string {
+/** Receives the notices that a card shows. */
+export type NoticeListener = (notices: string[]) => void;
+
+function rowsSvg(
+  spec: ChartSpec,
+  data: ResultData,
+  width: number,
+  height: number,
+  onNotices?: NoticeListener,
+): string {
   // Notices take the space of rows, and the loss of these rows may need another notice.
   let reserved = 0;
   let table = fittedTable(spec, data, width, height, reserved);
@@ -104,6 +113,7 @@ function rowsSvg(spec: ChartSpec, data: ResultData, width: number, height: numbe
     reserved = noticesHeight(table.lines);
     table = fittedTable(spec, data, width, height, reserved);
   }
+  onNotices?.(table.notices);
   const rows = table.columns[0]?.cells.length ?? 0;
   return tableSvg(table.columns, [0, rows], width, LIGHT) + noticesSvg(table.lines, height, LIGHT);
 }
@@ -156,23 +166,32 @@ const noteSvg = (note: string, width: number, fill: string) =>
     .map((line, i) => text(PADDING, 16 + i * LINE_PX, line, { fill }))
     .join('');
 
-function bodySvg(spec: ChartSpec, result: ChartRows, width: number, height: number, id: string): string {
+function bodySvg(
+  spec: ChartSpec,
+  result: ChartRows,
+  width: number,
+  height: number,
+  id: string,
+  onNotices?: NoticeListener,
+): string {
   if (result.error) return noteSvg(result.error, width, LIGHT.bad);
   if (result.rows.length === 0) return noteSvg('The query returned no rows.', width, LIGHT['text-3']);
-  if (spec.type === 'BigNumber') return bigNumberSvg(planChart(spec, result), width);
-  if (!usesECharts(spec.type)) return rowsSvg(spec, result, width, height);
+  if (spec.type === 'BigNumber') {
+    const plan = planChart(spec, result);
+    onNotices?.(plan.notices);
+    return bigNumberSvg(plan, width);
+  }
+  if (!usesECharts(spec.type)) return rowsSvg(spec, result, width, height, onNotices);
   try {
     const plan = planChart(spec, result, { width, height });
     const lines = noticeLines(plan.notices, width);
     const chartSvg = echartsSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id);
+    onNotices?.(plan.notices);
     return chartSvg + noticesSvg(lines, height, LIGHT);
   } catch {
-    const warning = noteSvg(
-      'This chart could not be rendered. Its rows are shown instead.',
-      width,
-      LIGHT.warn,
-    );
-    return `${warning}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, result, width, height - 26)}</g>`;
+    const failure = 'This chart could not be rendered. Its rows are shown instead.';
+    const warning = noteSvg(failure, width, LIGHT.warn);
+    return `${warning}<g transform="translate(0 26)">${rowsSvg({ name: spec.name, type: 'Table' }, result, width, height - 26, (notices) => onNotices?.([failure, ...notices]))}</g>`;
   }
 }
 
@@ -202,6 +221,7 @@ export function cardSvg(
   width: number,
   height: number,
   id: string,
+  onNotices?: NoticeListener,
 ): string {
   if (spec.type === 'Text') return textSvg(linesOf(spec.text ?? '', width));
   const top = spec.type === 'BigNumber' ? 30 : TITLE_PX;
@@ -210,7 +230,7 @@ export function cardSvg(
     spec,
     width,
     height,
-    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, result, room.width, room.height, id)}</svg>`,
+    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, result, room.width, room.height, id, onNotices)}</svg>`,
   );
 }
 

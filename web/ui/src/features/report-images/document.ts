@@ -1,8 +1,9 @@
-import type { ChartSpec } from '../../api/types.ts';
+import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { textWidth } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
+import { layoutOn } from '../dashboards/layout.ts';
 import { type ChartRows, rowsIn } from './card.ts';
-import { CONTENT, GAP, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest, ROW } from './pages.ts';
+import { CONTENT, cardSize, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest } from './pages.ts';
 import { columnsOf } from './table.ts';
 
 /** The most rows of a dashboard table that the appendix pages show. */
@@ -13,8 +14,6 @@ const BAR_PX = 66;
 const COLUMN_PX_MAX = 420;
 /** Rows that a card may lose to its notice. */
 const NOTICE_ROWS = 2;
-/** The minimum height of a card that is missing from the layout. */
-const UNPLACED_PX = 200;
 
 interface Table {
   chart: ChartSpec;
@@ -90,10 +89,13 @@ const rowsWithinLimit = ({ chart, result }: Table) => Math.min(result.rows.lengt
 
 /** Whether the card of a dashboard may be too small for the table. */
 function overflows(table: Table, { spec }: RenderRequest): boolean {
-  const item = spec.layout?.find(({ chart }) => chart === table.chart.name);
-  const room = rowsIn(item ? item.h * ROW - GAP : UNPLACED_PX) - (table.result.truncated ? NOTICE_ROWS : 0);
-  const width = ((item?.w ?? 6) * (CONTENT + GAP)) / 12 - GAP;
-  return rowsWithinLimit(table) > room || columnGroups(table, width).length > 1;
+  const item = (spec.tabs?.length ? spec.tabs : [{ name: '' }])
+    .flatMap(({ name }) => layoutOn(spec as DashboardSpec, name))
+    .find(({ chart }) => chart === table.chart.name);
+  if (!item) return true;
+  const { w, h } = cardSize(item);
+  const room = rowsIn(h) - (table.result.truncated ? NOTICE_ROWS : 0);
+  return rowsWithinLimit(table) > room || columnGroups(table, w).length > 1;
 }
 
 /** Returns an appendix with the tables that overflow their cards; null if there are none. */
@@ -132,12 +134,21 @@ function omission(chart: ChartSpec, request: RenderRequest): string[] {
 }
 
 /** The pages of a report. Wide tables are split, and a dashboard's long tables continue on further pages. */
-export function documentOf(request: RenderRequest): (Page & { notices: string[] })[] {
+export function documentOf(given: RenderRequest): (Page & { notices: string[] })[] {
+  const onCards = new Map<string, string[]>();
+  const request: RenderRequest = {
+    ...given,
+    onNotices: (chart, notices) => onCards.set(chart.name, notices),
+  };
   const appendix = request.paged && !request.flow ? appendixOf(request) : null;
   const pages = [
     ...pagesOf(request.flow ? withSplitTables(request) : request),
     ...(appendix ? pagesOf(withSplitTables(appendix)) : []),
   ];
-  const notices = request.spec.charts.flatMap((chart) => omission(chart, request));
+  const notices = request.spec.charts.flatMap((chart) => {
+    // A table continues beyond its card, so the notices of the card do not describe the document.
+    const shown = chart.type === 'Table' ? [] : (onCards.get(chart.name) ?? []);
+    return shown.length > 0 ? [`${chart.title ?? chart.name}: ${shown.join(' ')}`] : omission(chart, request);
+  });
   return pages.map((page, i) => ({ ...page, notices: i === 0 ? notices : [] }));
 }

@@ -25,8 +25,9 @@ export const CONTENT = WIDTH - 2 * MARGIN;
 const ROOM = HEIGHT - 2 * MARGIN;
 
 /** The grid of the page: rows of 8 pixels with gaps of 12. */
-export const ROW = 20;
-export const GAP = 12;
+const ROW = 20;
+const GAP = 12;
+const COLUMN = (CONTENT + GAP) / 12;
 
 const CHART_PX = 328;
 const BIG_NUMBER_PX = 88;
@@ -51,6 +52,8 @@ export interface RenderRequest {
   answers: Record<string, ChartRows>;
   /** Whether to render fixed-size pages instead of a single image. */
   paged: boolean;
+  /** Receives the notices on each card. */
+  onNotices?: (chart: ChartSpec, notices: string[]) => void;
 }
 
 export interface Page {
@@ -66,16 +69,22 @@ interface Block {
   svg: string;
 }
 
+/** The size in pixels of a layout item. No card is higher than a page. */
+export const cardSize = ({ w, h }: { w: number; h: number }) => ({
+  w: Math.round(w * COLUMN - GAP),
+  h: Math.min(h * ROW - GAP, ROOM - HEADING),
+});
+
 /** Renders the charts of a tab at their dashboard positions. */
-function gridBlocks({ spec, answers }: RenderRequest, tab: string): Block[] {
-  const column = (CONTENT + GAP) / 12;
+function gridBlocks({ spec, answers, onNotices }: RenderRequest, tab: string): Block[] {
   return layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
     const chart = spec.charts.find((other) => other.name === item.chart);
     if (!chart) return [];
-    const h = Math.min(item.h * ROW - GAP, ROOM - HEADING);
-    const w = Math.round(item.w * column - GAP);
-    const svg = cardSvg(chart, answers[chart.name] ?? NO_ROWS, w, h, `${tab}c${i}`);
-    return [{ x: Math.round(item.x * column), y: item.y * ROW, h, svg }];
+    const { w, h } = cardSize(item);
+    const svg = cardSvg(chart, answers[chart.name] ?? NO_ROWS, w, h, `${tab}c${i}`, (notices) =>
+      onNotices?.(chart, notices),
+    );
+    return [{ x: Math.round(item.x * COLUMN), y: item.y * ROW, h, svg }];
   });
 }
 
@@ -103,7 +112,7 @@ class Column {
 }
 
 /** Stacks the charts vertically. Text and tables continue over as many pages as they need. */
-function flowBlocks({ title, spec, answers, paged }: RenderRequest): Block[] {
+function flowBlocks({ title, spec, answers, paged, onNotices }: RenderRequest): Block[] {
   const column = new Column(paged);
   spec.charts.forEach((chart, i) => {
     const result = answers[chart.name] ?? NO_ROWS;
@@ -112,7 +121,10 @@ function flowBlocks({ title, spec, answers, paged }: RenderRequest): Block[] {
     else if (chart.type === 'Table' && !empty) addTable(chart, result, paged, column);
     else {
       const h = chart.type === 'BigNumber' || empty ? BIG_NUMBER_PX : CHART_PX;
-      column.add(h, cardSvg(chart, result, CONTENT, h, `c${i}`));
+      column.add(
+        h,
+        cardSvg(chart, result, CONTENT, h, `c${i}`, (notices) => onNotices?.(chart, notices)),
+      );
     }
   });
   return column.blocks;

@@ -8,6 +8,6 @@ import java.util.List;
  * @param width in pixels of a screen
  * @param height in pixels of a screen
  * @param svg what is on it
- * @param notices on the first page, the rows that the whole document omits
+ * @param notices on the first page, the data that the whole document omits or combines
  */
 public record Page(int width, int height, String svg, List<String> notices) {}

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** HTML has the same pages as PDF, and is cheaper to write and to search. */
 class DocumentWriterTest {
@@ -21,6 +23,10 @@ class DocumentWriterTest {
 
   private static Document html(boolean flow, ChartRows rows) throws IOException {
     String spec = "{\"charts\": [{\"name\": \"stock\", \"type\": \"Table\"}], \"layout\": []}";
+    return html(spec, flow, rows);
+  }
+
+  private static Document html(String spec, boolean flow, ChartRows rows) throws IOException {
     return WRITER.write(
         new ReportRows(
             "Stock: by depot",
@@ -65,6 +71,53 @@ class DocumentWriterTest {
 
     assertThat(text(document)).contains(">i79<");
     assertThat(document.notices()).containsExactly("stock: first 80 of 4,000 rows.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PivotTable, false, 'stock: Showing the first \\d+ of 120 columns.'",
+    "PivotTable, true, 'stock: Showing the first \\d+ of 120 columns.'",
+    "Pie, false, 'stock: 1 negative value .total .1. not shown or counted.*'"
+  })
+  void shouldPassTheNoticesOfAChartToTheMessage(String type, boolean flow, String notice)
+      throws IOException {
+    String spec =
+        """
+        {"layout": [], "charts": [{"name": "stock", "type": "%s",
+          "encoding": {"x": "bin", %s "value": "n"}}]}"""
+            .formatted(type, type.equals("Pie") ? "" : "\"y\": [\"item\"],");
+    List<ResultColumn> columns =
+        List.of(
+            new ResultColumn("bin", "VARCHAR", true),
+            new ResultColumn("item", "VARCHAR", true),
+            new ResultColumn("n", "BIGINT", true));
+    String rows =
+        IntStream.range(-1, 119)
+            .mapToObj(i -> "[\"b" + i + "\", \"nails\", " + i + "]")
+            .toList()
+            .toString();
+
+    Document document = html(spec, flow, new ChartRows(columns, rows, false, null, null, null));
+
+    assertThat(document.notices()).singleElement().asString().matches(notice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8, '', 1",
+    "40, '{\"chart\": \"stock\", \"x\": 0, \"y\": 0, \"w\": 6, \"h\": 60}', 2"
+  })
+  void shouldContinueATableOnlyIfItsCardIsTooSmall(int count, String item, int copies)
+      throws IOException {
+    String spec =
+        "{\"charts\": [{\"name\": \"stock\", \"type\": \"Table\"}], \"layout\": [" + item + "]}";
+    List<ResultColumn> columns = List.of(new ResultColumn("item", "VARCHAR", true));
+    String rows = IntStream.range(0, count).mapToObj(i -> "[\"i" + i + "\"]").toList().toString();
+
+    String html = text(html(spec, false, new ChartRows(columns, rows, false, null, null, null)));
+
+    assertThat(html).contains(">i" + (count - 1) + "<");
+    assertThat(html.split(">i0<", -1)).hasSize(copies + 1);
   }
 
   @Test
