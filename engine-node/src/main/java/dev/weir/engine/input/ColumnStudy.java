@@ -83,6 +83,8 @@ final class ColumnStudy {
   /** The first distinct values that fit no reading. They are not counted as misfits of one. */
   private final Map<String, Place> words = new LinkedHashMap<>();
 
+  private final UnitStudy units = new UnitStudy();
+
   private long wordCount;
   private long count;
   private @Nullable Place first;
@@ -126,6 +128,10 @@ final class ColumnStudy {
     hasStoredNumbers |= stored == Stored.NUMBER;
     isNested |= stored == Stored.JSON && (value.charAt(0) == '{' || value.charAt(0) == '[');
     isBase64 = isBase64 && ColumnFormat.isBase64(value);
+    // A column that has settled on a type has no units, and is not examined twice.
+    if (settled == null) {
+      units.add(line, value);
+    }
     if (open.isEmpty()) {
       return;
     }
@@ -351,6 +357,11 @@ final class ColumnStudy {
     return markers
         ? (misfits - wordCount) * 2 < count - wordCount
         : misfits * 2 < count || (misfits * 2 == count && hasOnlyPlaceholders(reading));
+  }
+
+  /** See {@link UnitStudy#first}. */
+  @Nullable Place withUnit() {
+    return units.first();
   }
 
   /** A JSON string that looks like a number or a boolean. */

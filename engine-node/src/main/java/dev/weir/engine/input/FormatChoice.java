@@ -110,7 +110,7 @@ final class FormatChoice {
     Reading nearly = nearly(column);
     Place misfit = nearly == null ? null : column.misfit(nearly);
     if (nearly == null || misfit == null) {
-      return null;
+      return aboutUnits(name, column);
     }
     String type = column.typeOf(nearly, false);
     if (type.equals(TEXT) || (type.equals("TIME") && DURATION.matcher(misfit.value()).matches())) {
@@ -127,6 +127,18 @@ final class FormatChoice {
     String advice = "Correct the value, or leave out such rows with ";
     return Notes.warning(
         problem + advice + with(FileOption.ON_ERROR, "report") + ".", FileOption.ON_ERROR);
+  }
+
+  private static @Nullable FileNote aboutUnits(String name, ColumnStudy column) {
+    Place quantity = column.withUnit();
+    return quantity == null
+        ? null
+        : Notes.warning(
+            about(name, quantity)
+                + "has a unit or currency, so the column is text and is not summed or sorted as"
+                + " numbers. Remove the unit in the file, or extract the number with SQL after"
+                + " loading.",
+            null);
   }
 
   /** See {@link RowFile#explainText}. */

@@ -50,7 +50,7 @@ final class ChangedKeys {
       throws SQLException, InterruptedException {
     List<Path> paths = rows.stream().map(WrittenFile::path).toList();
     List<String> names = oldKey.stream().map(Types.NestedField::name).toList();
-    Optional<String> twice = KeyCheck.duplicateWithin(run, connection, paths, names);
+    Optional<DuplicateKey> twice = KeyCheck.duplicateWithin(run, connection, paths, names);
     if (twice.isPresent()) {
       throw new WeirException(
           ErrorCode.PRIMARY_KEY_DUPLICATE,
@@ -74,7 +74,7 @@ final class ChangedKeys {
     TableLayout layout = statement.layout();
     List<Types.NestedField> key = layout.keyColumns().stream().map(layout::column).toList();
     String names = SqlText.names(layout.keyColumns());
-    Optional<String> twice =
+    Optional<DuplicateKey> twice =
         KeyCheck.first(
             run,
             connection,
@@ -105,7 +105,7 @@ final class ChangedKeys {
             + " AS weir_old USING ("
             + names
             + "))";
-    Optional<String> taken =
+    Optional<DuplicateKey> taken =
         KeyCheck.inBoth(run, connection, changes, staying, layout.keyColumns());
     if (taken.isPresent()) {
       throw KeyCheck.duplicate(taken.get(), true);

@@ -26,6 +26,9 @@ final class FileSet {
   /** Warnings of one load; the rest are counted. */
   private static final int NOTES_MAX = 50;
 
+  /** Rows that the message about a duplicate key names. */
+  private static final int PLACES_MAX = 2;
+
   private record Member(
       LoadFile file, FileReader reader, List<Map.Entry<String, String>> columns) {}
 
@@ -45,6 +48,7 @@ final class FileSet {
   private final LoadOptions options;
   private final List<Member> members;
   private final List<String> schemaNotes = new ArrayList<>();
+  private final List<UnionSource.Part> parts = new ArrayList<>();
   private boolean inferred;
 
   private FileSet(FileReaders readers, LoadOptions options, List<Member> members) {
@@ -207,7 +211,7 @@ final class FileSet {
   RowSource source(TableLayout layout, long firstKey, Path staging) throws InterruptedException {
     String generated =
         options.generateKey() == null ? null : layout.column(options.generateKey()).name();
-    List<UnionSource.Part> parts = new ArrayList<>();
+    parts.clear();
     long nextKey = firstKey;
     for (Member member : members) {
       long key = nextKey;
@@ -221,7 +225,7 @@ final class FileSet {
     }
     return parts.size() == 1
         ? parts.getFirst().source()
-        : new UnionSource(parts, options.replaceRows());
+        : new UnionSource(List.copyOf(parts), options.replaceRows());
   }
 
   private FileSource source(
@@ -242,6 +246,32 @@ final class FileSet {
         generated != null && layout.keyColumns().equals(List.of(generated)),
         member.file().path(),
         staging);
+  }
+
+  /**
+   * Adds the files and lines to a failure about a duplicate key; returns any other failure as is.
+   * Requires that the {@link #source} is still open.
+   */
+  WeirException locate(WeirException failure, TableLayout layout) throws InterruptedException {
+    if (!(failure.getCause() instanceof DuplicateKey.Found found)) {
+      return failure;
+    }
+    List<String> places = new ArrayList<>();
+    try {
+      for (int i = 0; i < parts.size() && places.size() < PLACES_MAX; i++) {
+        UnionSource.Part part = parts.get(i);
+        part.source()
+            .findRows(readers.run(), layout, found.key(), PLACES_MAX - places.size())
+            .forEach(place -> places.add(place + " of " + part.file().name()));
+      }
+    } catch (SQLException unknown) {
+      failure.addSuppressed(unknown);
+    }
+    if (places.isEmpty()) {
+      return failure;
+    }
+    String message = failure.getMessage() + ": " + String.join(" and ", places);
+    return new WeirException(failure.code(), message, failure.hint(), failure);
   }
 
   /** The warnings about the files; complete after {@link #source}. */

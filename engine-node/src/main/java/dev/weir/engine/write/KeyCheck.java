@@ -49,7 +49,7 @@ final class KeyCheck {
    * A key that two rows of sorted files have. Rows of one key are neighbours there, so one pass
    * over the key columns, without memory, finds them.
    */
-  static Optional<String> duplicateWithin(
+  static Optional<DuplicateKey> duplicateWithin(
       StatementRun run, DuckDBConnection connection, List<Path> files, List<String> key)
       throws SQLException, InterruptedException {
     String columns =
@@ -70,7 +70,8 @@ final class KeyCheck {
         files.stream()
             .map(file -> SqlText.string(file.toString()))
             .collect(Collectors.joining(", "));
-    return run.query(
+    return first(
+        run,
         connection,
         "SELECT "
             + keys
@@ -81,22 +82,26 @@ final class KeyCheck {
             + "])) WHERE "
             + same
             + " LIMIT 1",
-        rows -> firstKey(rows, key));
+        key);
   }
 
   /** The key that a query finds, if any. */
-  static Optional<String> first(
+  static Optional<DuplicateKey> first(
       StatementRun run, DuckDBConnection connection, String query, List<String> key)
       throws SQLException, InterruptedException {
-    return run.query(connection, query, rows -> firstKey(rows, key));
+    return run.query(
+        connection,
+        "SELECT CAST(COLUMNS(*) AS VARCHAR) FROM (" + query + ")",
+        rows -> firstKey(rows, key));
   }
 
   /** A key that is in both relations. */
-  static Optional<String> inBoth(
+  static Optional<DuplicateKey> inBoth(
       StatementRun run, DuckDBConnection connection, String one, String other, List<String> key)
       throws SQLException, InterruptedException {
     String keys = SqlText.names(key);
-    return run.query(
+    return first(
+        run,
         connection,
         "SELECT "
             + keys
@@ -109,10 +114,10 @@ final class KeyCheck {
             + ") AS weir_other USING ("
             + keys
             + ") LIMIT 1",
-        rows -> firstKey(rows, key));
+        key);
   }
 
-  static WeirException duplicate(String key, boolean inTable) {
+  static WeirException duplicate(DuplicateKey key, boolean inTable) {
     return new WeirException(
         ErrorCode.PRIMARY_KEY_DUPLICATE,
         inTable
@@ -121,17 +126,19 @@ final class KeyCheck {
         inTable
             ? "Nothing was written. To replace rows: INSERT OR REPLACE, or COPY … (ON_CONFLICT"
                 + " replace)."
-            : "Nothing was written. Make the key unique, or take more columns into it.");
+            : "Nothing was written. Make the key unique, or take more columns into it.",
+        new DuplicateKey.Found(key));
   }
 
-  private static Optional<String> firstKey(ResultSet rows, List<String> key) throws SQLException {
+  private static Optional<DuplicateKey> firstKey(ResultSet rows, List<String> key)
+      throws SQLException {
     if (!rows.next()) {
       return Optional.empty();
     }
     List<String> values = new ArrayList<>();
     for (int i = 0; i < key.size(); i++) {
-      values.add(key.get(i) + " = " + rows.getString(i + 1));
+      values.add(String.valueOf(rows.getString(i + 1)));
     }
-    return Optional.of(String.join(", ", values));
+    return Optional.of(new DuplicateKey(key, values));
   }
 }

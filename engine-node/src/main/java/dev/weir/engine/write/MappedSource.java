@@ -189,6 +189,33 @@ class MappedSource implements RowSource {
                 : Optional.empty());
   }
 
+  /** The positions, such as {@code line 4}, of the first rows that have the key. */
+  List<String> findRows(StatementRun run, TableLayout layout, DuplicateKey key, int rowsMax)
+      throws SQLException, InterruptedException {
+    List<String> conditions = new ArrayList<>();
+    for (int i = 0; i < key.columns().size(); i++) {
+      Types.NestedField field = layout.column(key.columns().get(i));
+      Column column = columns.get(field.name());
+      conditions.add(
+          "CAST(CAST(%s AS %s) AS VARCHAR) = %s"
+              .formatted(
+                  column == null ? FieldMapping.writeDefault(field) : column.expression(),
+                  SqlTypeNames.of(field.type()),
+                  SqlText.string(key.values().get(i))));
+    }
+    return run.query(
+        connection,
+        "SELECT p FROM (SELECT %s AS p, %s AS found FROM %s) WHERE found ORDER BY p LIMIT %d"
+            .formatted(place(), String.join(" AND ", conditions), relation, rowsMax),
+        rows -> {
+          List<String> places = new ArrayList<>();
+          while (rows.next()) {
+            places.add((line == null ? "row " : "line ") + rows.getLong(1));
+          }
+          return places;
+        });
+  }
+
   private String place() {
     return line == null ? rowNumber() : line;
   }

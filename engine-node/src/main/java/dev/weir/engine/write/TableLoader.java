@@ -245,9 +245,13 @@ public final class TableLoader {
       throws InterruptedException {
     try (RowSource source =
         input.source(load.layout(), load.firstKey(), writer.config().stagingFolder())) {
-      WriteResult result = told(write(load, source, table, made), load, input);
-      result.notes().forEach(load.progress()::warn);
-      return result;
+      try {
+        WriteResult result = told(write(load, source, table, made), load, input);
+        result.notes().forEach(load.progress()::warn);
+        return result;
+      } catch (WeirException failure) {
+        throw input.locate(failure, load.layout());
+      }
     }
   }
 

@@ -56,6 +56,50 @@ class LoadFilesIT {
   }
 
   @Test
+  void shouldNameTheFilesAndLinesOfADuplicateKey() throws Exception {
+    Path f0 = db.imports().resolve("f0");
+    Path f1 = db.imports().resolve("f1");
+    String first = "day,n\n2025-03-01 08:00:00+02,1\n2025-03-02 08:00:00Z,1\n";
+    String second =
+        "n,day\n2,2025-03-01 06:00:00Z\n2,2025-03-02 08:00:00Z\n01,2025-03-01 06:00:00Z\n";
+    db.run("CREATE TABLE t (day TIMESTAMPTZ, n INTEGER, PRIMARY KEY (day, n))");
+
+    Thrown.by(() -> load("", first, second))
+        .says("day = 2025-03-01 06:00:00+00, n = 1: line 2 of " + f0 + " and line 4 of " + f1);
+    Thrown.by(() -> load("ON_CONFLICT replace", first + "2025-03-02 08:00:00Z,1\n"))
+        .says("line 3 of f0 and line 4 of f0");
+    Thrown.by(() -> load("PRIMARY_KEY n, IF_EXISTS 'replace'", first))
+        .says("n = 1: line 2 of f0 and line 3 of f0");
+    load("", first);
+    Thrown.by(() -> load("", second)).says("n = 1 already: line 4 of f0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "12 kg~3.5 kg~800 g | true",
+        "$4.50~-$1,200.00~($3.00)~n/a | true",
+        "4,50 €~1.200,00 €~0 | true",
+        "USD 5~CHF 7 | true",
+        "15%~7.5 % | true",
+        "1 crates~2 crates~3 crates~4 crates~5 crates~6 crates~7 crates~8 crates | true",
+        "A12~B7~A13 | false",
+        "14C~2A~31F | false",
+        "1st~2nd~3rd | false",
+        "12 Elm~4 Oak~9 Ash | false",
+        "SKU 12~SKU 13 | false"
+      })
+  void shouldWarnIfUnitsMakeAColumnText(String values, boolean warns) throws Exception {
+    String text = "k;n\n" + ("~" + values).replace("~", "\nx;").substring(1) + "\n";
+
+    String result = load("GENERATE_KEY id, DELIMITER ';', HEADER true", text);
+
+    String warning = "line 2, column n: '" + values.split("~", -1)[0] + "' has a unit or currency";
+    assertThat(result.contains(warning)).as(result).isEqualTo(warns);
+  }
+
+  @Test
   void shouldLetTheLaterFileReplaceRows() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER)");
 
