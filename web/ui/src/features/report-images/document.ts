@@ -1,7 +1,7 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { textWidth } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
-import { layoutOn } from '../dashboards/layout.ts';
+import { layoutOn } from '../dashboard-model/layout.ts';
 import { type ChartRows, rowsIn } from './card.ts';
 import { CONTENT, cardSize, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest } from './pages.ts';
 import { columnsOf } from './table.ts';
