@@ -69,7 +69,7 @@ export default defineConfig({
             },
             {
               name: 'shared',
-              test: /src\/(ui\/(?!AntTheme)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|more|download|svg|map|countries)|features\/dashboard-model\/(keys|layout)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
+              test: /src\/(ui\/(?!AntTheme|MarkdownContent|markdownOptions)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|more|download|svg|map|countries)|features\/dashboard-model\/(keys|layout)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
             },
           ],
         },

@@ -1,8 +1,10 @@
-import { defineConfig } from 'vite';
+import { defaultClientConditions, defineConfig } from 'vite';
 
 /** Bundles the chart code as one script for the Java server, so that report images match the web page. */
 export default defineConfig({
   publicDir: false,
+  // The browser build of the Markdown parser decodes character references with the DOM, which the server lacks.
+  resolve: { conditions: ['worker', ...defaultClientConditions] },
   define: { 'process.env.NODE_ENV': '"production"' },
   build: {
     target: 'es2023',

@@ -1,65 +1,48 @@
-import { Fragment, type ReactNode } from 'react';
-import { type Block, type Inline, parseMarkdown } from './markdown.ts';
+import { Component, lazy, type ReactNode, Suspense } from 'react';
 
-function inline(parts: Inline[]): ReactNode {
-  return parts.map((part, i) => {
-    const key = `${i}-${part.kind}`;
-    switch (part.kind) {
-      case 'text':
-        return <Fragment key={key}>{part.text}</Fragment>;
-      case 'code':
-        return (
-          <code key={key} className="mono">
-            {part.text}
-          </code>
-        );
-      case 'strong':
-        return <strong key={key}>{inline(part.parts)}</strong>;
-      case 'em':
-        return <em key={key}>{inline(part.parts)}</em>;
-      default:
-        return (
-          <a key={key} href={part.href} rel="noreferrer noopener">
-            {inline(part.parts)}
-          </a>
-        );
-    }
-  });
+// The parser is about 50 kB compressed, so only pages that show Markdown load it.
+const MarkdownContent = lazy(() =>
+  import('./MarkdownContent.tsx').then((m) => ({ default: m.MarkdownContent })),
+);
+
+interface BoundaryProps {
+  text: string;
+  children: ReactNode;
 }
 
-function block(part: Block, key: string): ReactNode {
-  switch (part.kind) {
-    case 'heading': {
-      // The page has its h1 in the header.
-      const Heading = part.level === 1 ? 'h2' : 'h3';
-      return <Heading key={key}>{inline(part.parts)}</Heading>;
-    }
-    case 'list': {
-      const List = part.ordered ? 'ol' : 'ul';
-      return (
-        <List key={key}>
-          {part.items.map((item, i) => (
-            <li key={i}>{inline(item)}</li>
-          ))}
-        </List>
-      );
-    }
-    case 'code':
-      return (
-        <pre key={key} className="code">
-          {part.text}
-        </pre>
-      );
-    case 'quote':
-      return <blockquote key={key}>{inline(part.parts)}</blockquote>;
-    case 'rule':
-      return <hr key={key} />;
-    default:
-      return <p key={key}>{inline(part.parts)}</p>;
+interface BoundaryState {
+  text: string;
+  failed: boolean;
+}
+
+/** Shows the source text if rendering fails, as it does when very deep nesting overflows the stack. */
+class SourceOnError extends Component<BoundaryProps, BoundaryState> {
+  override state = { text: this.props.text, failed: false };
+
+  static getDerivedStateFromError() {
+    return { failed: true };
+  }
+
+  static getDerivedStateFromProps({ text }: BoundaryProps, state: BoundaryState) {
+    return text === state.text ? null : { text, failed: false };
+  }
+
+  override render() {
+    return this.state.failed ? <p className="md-source">{this.props.text}</p> : this.props.children;
   }
 }
 
-/** Markdown as elements, never as HTML text: nothing in it can run. */
+/** Renders GitHub Flavored Markdown. HTML is shown as text, and unsafe URLs are not linked. */
 export function Markdown({ text }: { text: string }) {
-  return <div className="md">{parseMarkdown(text).map((part, i) => block(part, `${i}-${part.kind}`))}</div>;
+  // The hidden source reserves about the right height while the parser loads.
+  const placeholder = <p className="md-source pending">{text}</p>;
+  return (
+    <div className="md">
+      <SourceOnError text={text}>
+        <Suspense fallback={placeholder}>
+          <MarkdownContent text={text} />
+        </Suspense>
+      </SourceOnError>
+    </div>
+  );
 }

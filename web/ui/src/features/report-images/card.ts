@@ -1,12 +1,12 @@
 import { init, use } from 'echarts/core';
 import { SVGRenderer } from 'echarts/renderers';
 import type { ChartSpec } from '../../api/types.ts';
-import { type Inline, parseMarkdown } from '../../ui/markdown.ts';
 import { polyline } from '../../ui/polyline.ts';
 import tokens from '../../ui/tokens.json';
 import { caption, downsample, splitUnit, trendOf } from '../charts/bigNumberText.ts';
 import { buildOption, usesECharts } from '../charts/build.ts';
 import { encoded, measureText, numberAt, type ResultData } from '../charts/data.ts';
+import { markdownBlocks } from './markdownBlocks.ts';
 import '../charts/engine.ts';
 import '../charts/mapEngine.ts';
 import '../charts/moreEngine.ts';
@@ -24,6 +24,8 @@ export const LIGHT = tokens.light;
 const TITLE_PX = 34;
 const PADDING = 12;
 const LINE_PX = 18;
+const INDENT_PX = 8;
+const INDENT_LEVELS_MAX = 6;
 
 /** The rows of a chart, or the error of its query. */
 export interface ChartRows extends ResultData {
@@ -118,9 +120,6 @@ function rowsSvg(
   return tableSvg(table.columns, [0, rows], width, LIGHT) + noticesSvg(table.lines, height, LIGHT);
 }
 
-const plainText = (parts: Inline[]): string =>
-  parts.map((part) => ('text' in part ? part.text : plainText(part.parts))).join('');
-
 export interface Line {
   content: string;
   size: number;
@@ -136,15 +135,12 @@ export function linesOf(source: string, width: number, scale = 1): Line[] {
     for (const line of wrap(content, width - 2 * PADDING - indent, size, bold))
       lines.push({ content: line, size, bold, indent });
   };
-  for (const block of parseMarkdown(source)) {
+  for (const block of markdownBlocks(source)) {
     if (scale > 1 && lines.length > 0 && !lines.at(-1)?.bold) add('');
-    if (block.kind === 'heading') add(plainText(block.parts), block.level === 1 ? 16 : 14, true);
-    else if (block.kind === 'list')
-      block.items.forEach((item, i) => {
-        add(`${block.ordered ? `${i + 1}.` : '•'} ${plainText(item)}`, 12, false, 8);
-      });
-    else if (block.kind === 'code') add(block.text, 12, false, 8);
-    else if (block.kind !== 'rule') add(plainText(block.parts));
+    for (const { text: content, depth, heading } of block) {
+      const size = heading === undefined ? 12 : heading === 1 ? 16 : 14;
+      add(content, size, heading !== undefined, Math.min(depth, INDENT_LEVELS_MAX) * INDENT_PX);
+    }
   }
   return lines;
 }

@@ -31,6 +31,12 @@ final class ChartScript {
   private static final long MEMORY_BYTES_MAX = 512L << 20;
 
   /**
+   * Half of a Java thread's default stack, which QuickJS shares. With its own default limit, deep
+   * recursion on nested Markdown crashes the process instead of throwing in the script.
+   */
+  private static final long STACK_BYTES_MAX = 512L << 10;
+
+  /**
    * Strings cross the JNI boundary as ASCII-only JSON in both directions. The binding mixes up
    * UTF-8 and JNI's modified UTF-8, which corrupts NUL and every character beyond U+FFFF.
    */
@@ -59,6 +65,7 @@ final class ChartScript {
   static ChartScript load(Fonts fonts) throws QuickJsException {
     QuickJs engine = QuickJs.Companion.create(Dispatchers.getUnconfined());
     engine.setMemoryLimit(MEMORY_BYTES_MAX);
+    engine.setMaxStackSize(STACK_BYTES_MAX);
     FunctionBinding<Double> measure =
         given ->
             fonts.width(
