@@ -6,7 +6,7 @@ const respondWith = (status: number, body: string) =>
 
 afterEach(() => vi.unstubAllGlobals());
 
-describe('address', () => {
+describe('apiUrl', () => {
   it('should encode path parameters and omit undefined query parameters', () => {
     expect(
       apiUrl(

@@ -22,7 +22,7 @@ const query: BuilderQuery = {
   limit: null,
 };
 
-describe('questions', () => {
+describe('builder queries', () => {
   it('should be generated as plain SQL', () => {
     expect(sqlOf({ ...query, order: 'largest', limit: 20 })).toBe(`SELECT
   date_trunc('month', date) AS month,

@@ -309,7 +309,7 @@ describe('measures', () => {
   });
 });
 
-describe('streams', () => {
+describe('Sankey', () => {
   it('should use separate source and target nodes for cyclic links', () => {
     expect(
       hasCycle([

@@ -129,7 +129,7 @@ describe('the SQL of a chart for the console', () => {
   });
 });
 
-describe('days', () => {
+describe('relative dates', () => {
   const now = new Date(2025, 2, 31, 15);
   it.each([
     ['today', '2025-03-31'],
@@ -151,7 +151,7 @@ describe('days', () => {
   });
 });
 
-describe('placed', () => {
+describe('completeLayout', () => {
   const chart = (name: string, type: ChartSpec['type'] = 'Bar'): ChartSpec => ({ name, type });
 
   it('should append charts missing from the layout, without overlap', () => {
