@@ -90,7 +90,7 @@ describe('accessibility', () => {
     const page = await open('/d/on-time');
     await allRendered(page);
     await page.getByRole('button', { name: /^Departure/ }).click();
-    await page.getByLabel('Departure: first day').waitFor();
+    await page.getByLabel('Departure: start date').waitFor();
     assert.deepEqual(await findings(page), []);
   });
 

@@ -106,7 +106,7 @@ describe('dashboard', () => {
       .first()
       .waitFor();
     await page.getByRole('button', { name: /^Departure/ }).click();
-    await page.getByLabel('Departure: first day').waitFor();
+    await page.getByLabel('Departure: start date').waitFor();
     await screenshot(page, 'dashboard-empty-light');
   });
 

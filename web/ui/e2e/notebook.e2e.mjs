@@ -143,7 +143,7 @@ describe('a notebook edited in the browser', () => {
     await page.getByText('By another user').waitFor();
     await saved((now) => now.cells.some((item) => item.sql === '-- me SELECT 1 AS mine, 2 AS theirs'));
     await page.getByRole('textbox', { name: /^SQL of query/ }).fill('x'.repeat(200_000));
-    const refusal = page.getByText(/Not taken: a cell holds 100,000/);
+    const refusal = page.getByText(/Change rejected: a cell is limited to 100,000/);
     await refusal.waitFor();
     await page.keyboard.press('End');
     await page.keyboard.press('Home');
