@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.weisj.jsvg.SVGDocument;
+import com.github.weisj.jsvg.parser.DocumentLimits;
 import com.github.weisj.jsvg.parser.LoaderContext;
 import com.github.weisj.jsvg.parser.SVGLoader;
 import com.github.weisj.jsvg.renderer.NullPlatformSupport;
@@ -51,6 +52,16 @@ public final class Pictures {
   /** Java's graphics know a weight of its own as a family. */
   private static final String SEMI_BOLD =
       "font-family:Inter, system-ui, sans-serif;font-weight:600;";
+
+  /**
+   * JSVG's default of 2,000 elements guards against foreign SVG, and is less than one scatter chart
+   * has. The row limits of the charts bound the size of these pages.
+   */
+  private static final DocumentLimits LIMITS =
+      new DocumentLimits(
+          DocumentLimits.DEFAULT_MAX_NESTING_DEPTH,
+          DocumentLimits.DEFAULT_MAX_USE_NESTING_DEPTH,
+          Integer.MAX_VALUE);
 
   private final ExecutorService drawer =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pictures").factory());
@@ -178,7 +189,7 @@ public final class Pictures {
             .load(
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
                 null,
-                LoaderContext.createDefault()),
+                LoaderContext.builder().documentLimits(LIMITS).build()),
         "the script made an SVG that cannot be read");
   }
 

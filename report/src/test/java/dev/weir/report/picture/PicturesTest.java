@@ -2,6 +2,7 @@ package dev.weir.report.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -184,5 +185,20 @@ class PicturesTest {
     assertThat(PICTURES.draw(table(100, false)))
         .singleElement()
         .satisfies(page -> assertThat(page.svg()).contains("first 50 of ", ">r49</text>"));
+  }
+
+  @Test
+  void shouldRenderAPageWithThousandsOfElements() throws IOException {
+    String dots =
+        IntStream.range(0, 5_000)
+            .mapToObj(i -> "<path d=\"M%d %dh1v1h-1z\"/>".formatted(i % 100, i / 100))
+            .collect(Collectors.joining());
+    String svg = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"100\" height=\"50\">%s</svg>";
+    Page page = new Page(100, 50, svg.formatted(dots), List.of());
+
+    BufferedImage image = ImageIO.read(new ByteArrayInputStream(PICTURES.png(page)));
+
+    assertThat(image.getRGB(199, 99)).as("the last element").isEqualTo(Color.BLACK.getRGB());
+    assertThat(PICTURES.pdf(List.of(page), "dots")).startsWith((byte) '%', (byte) 'P');
   }
 }
