@@ -6,6 +6,7 @@ import dev.weir.bench.Line;
 import dev.weir.bench.Samples;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.weir.RestClient;
+import dev.weir.sql.SqlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -59,7 +60,7 @@ public final class LoadFigure implements Figure {
           COPY (SELECT row_number() OVER () AS id, * FROM read_parquet(%s) ORDER BY id)
           TO %s (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION v2)
           """
-              .formatted(DuckPeer.literal(file.toString()), DuckPeer.literal(target.toString())));
+              .formatted(SqlText.string(file.toString()), SqlText.string(target.toString())));
     } finally {
       Files.deleteIfExists(target);
     }

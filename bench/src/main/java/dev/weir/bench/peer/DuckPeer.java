@@ -1,5 +1,6 @@
 package dev.weir.bench.peer;
 
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -52,7 +53,7 @@ public final class DuckPeer implements AutoCloseable {
 
   private static String rowsOf(List<Path> files) {
     return files.stream()
-        .map(file -> literal(file.toString()))
+        .map(file -> SqlText.string(file.toString()))
         .collect(Collectors.joining(", ", "SELECT * FROM read_parquet([", "])"));
   }
 
@@ -87,7 +88,7 @@ public final class DuckPeer implements AutoCloseable {
     try (Statement running = connection.createStatement();
         ResultSet described =
             running.executeQuery(
-                "DESCRIBE SELECT * FROM read_parquet(" + literal(file.toString()) + ")")) {
+                "DESCRIBE SELECT * FROM read_parquet(" + SqlText.string(file.toString()) + ")")) {
       while (described.next()) {
         columns
             .append(columns.isEmpty() ? "" : ", ")
@@ -102,10 +103,5 @@ public final class DuckPeer implements AutoCloseable {
   @Override
   public void close() throws SQLException {
     connection.close();
-  }
-
-  /** {@code text} as a literal of SQL. */
-  public static String literal(String text) {
-    return "'" + text.replace("'", "''") + "'";
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.contracts.query;
 
+import dev.weir.sql.SqlText;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -97,7 +98,7 @@ public enum FileOption {
   /** The option with a value, as somebody writes it at {@code tool}. */
   public String with(String value, Tool tool) {
     return switch (tool) {
-      case SQL -> name() + " '" + value.replace("'", "''") + "'";
+      case SQL -> name() + " " + SqlText.string(value);
       case COMMAND ->
           name(tool)
               + ' '

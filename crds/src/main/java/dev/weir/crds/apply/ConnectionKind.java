@@ -7,6 +7,7 @@ import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionSpec;
 import dev.weir.crds.connection.ConnectionStatus;
 import dev.weir.crds.connection.ConnectionType;
+import dev.weir.sql.SqlText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +33,9 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
         SqlStatements.ask(
             api,
             "CREATE OR REPLACE CONNECTION "
-                + SqlStatements.identifier(name)
+                + SqlText.name(name)
                 + " AS "
-                + SqlStatements.text(settings(resource.getSpec()).toString()));
+                + SqlText.string(settings(resource.getSpec()).toString()));
     String server = found.path(0).asText();
     long tables = found.path(1).asLong();
     return Outcome.asSpecified(
@@ -99,7 +100,7 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
   }
 
   private static void drop(WeirApi api, String name) {
-    SqlStatements.run(api, "DROP CONNECTION IF EXISTS " + SqlStatements.identifier(name));
+    SqlStatements.run(api, "DROP CONNECTION IF EXISTS " + SqlText.name(name));
   }
 
   private static String name(Connection resource) {

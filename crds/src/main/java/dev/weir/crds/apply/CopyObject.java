@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;
 import dev.weir.crds.table.TableLoad;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,14 +27,14 @@ final class CopyObject {
         load.columns().isEmpty()
             ? ""
             : load.columns().stream()
-                .map(SqlStatements::identifier)
+                .map(SqlText::name)
                 .collect(Collectors.joining(", ", " (", ")"));
     return "COPY %s.%s%s FROM %s (%s)"
         .formatted(
-            SqlStatements.identifier(table.substring(0, point)),
-            SqlStatements.identifier(table.substring(point + 1)),
+            SqlText.name(table.substring(0, point)),
+            SqlText.name(table.substring(point + 1)),
             columns,
-            SqlStatements.text("bucket:" + object.key()),
+            SqlText.string("bucket:" + object.key()),
             String.join(", ", options(load)));
   }
 
@@ -41,15 +42,15 @@ final class CopyObject {
     List<String> options = new ArrayList<>();
     options.add("FORMAT " + load.format().name());
     // Run twice because nobody heard how it ended, it loads once.
-    options.add("LOAD_ID " + SqlStatements.text(load.source()));
+    options.add("LOAD_ID " + SqlText.string(load.source()));
     if (load.rowNumberColumn() != null) {
-      options.add("GENERATE_KEY " + SqlStatements.text(load.rowNumberColumn()));
+      options.add("GENERATE_KEY " + SqlText.string(load.rowNumberColumn()));
     }
     if (load.sha256() != null) {
-      options.add("SHA256 " + SqlStatements.text(load.sha256()));
+      options.add("SHA256 " + SqlText.string(load.sha256()));
     }
     load.options()
-        .forEach((name, value) -> options.add(optionName(name) + " " + SqlStatements.text(value)));
+        .forEach((name, value) -> options.add(optionName(name) + " " + SqlText.string(value)));
     return options;
   }
 

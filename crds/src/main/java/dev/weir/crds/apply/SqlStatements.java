@@ -52,16 +52,6 @@ final class SqlStatements {
     return status.path("id").asText();
   }
 
-  /** {@code "name"}, whatever is in it. */
-  static String identifier(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
-  }
-
-  /** {@code 'text'}, whatever is in it. */
-  static String text(String value) {
-    return '\'' + value.replace("'", "''") + '\'';
-  }
-
   private static boolean isFinal(JsonNode status) {
     return switch (status.path("state").asText()) {
       case "SUCCEEDED", "FAILED", "CANCELLED" -> true;

@@ -11,6 +11,7 @@ import dev.weir.crds.table.SortField;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableSpec;
 import dev.weir.crds.table.TableStatus;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,9 +65,7 @@ record TablePlan(List<String> statements, List<String> problems) {
 
   /** {@code "namespace"."table"}. */
   static String quotedName(Table table) {
-    return SqlStatements.identifier(table.getSpec().namespace())
-        + "."
-        + SqlStatements.identifier(name(table));
+    return SqlText.name(table.getSpec().namespace()) + "." + SqlText.name(name(table));
   }
 
   /** The table without its namespace. */
@@ -79,8 +78,7 @@ record TablePlan(List<String> statements, List<String> problems) {
     TableSpec spec = table.getSpec();
     List<String> statements = new ArrayList<>();
     if (!spec.namespace().equals(ApiGroup.DEFAULT_NAMESPACE)) {
-      statements.add(
-          "CREATE NAMESPACE IF NOT EXISTS " + SqlStatements.identifier(spec.namespace()));
+      statements.add("CREATE NAMESPACE IF NOT EXISTS " + SqlText.name(spec.namespace()));
     }
     StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS ").append(quotedName(table));
     sql.append(" (\n");
@@ -89,9 +87,7 @@ record TablePlan(List<String> statements, List<String> problems) {
     }
     sql.append("  PRIMARY KEY (").append(names(spec.primaryKey())).append(")\n)");
     if (!spec.partitioning().isEmpty()) {
-      sql.append("\nPARTITION BY (")
-          .append(partitioning(spec, SqlStatements::identifier))
-          .append(")");
+      sql.append("\nPARTITION BY (").append(partitioning(spec, SqlText::name)).append(")");
     }
     if (!spec.sortOrder().isEmpty()) {
       List<String> fields = spec.sortOrder().stream().map(TablePlan::sortField).toList();
@@ -99,7 +95,7 @@ record TablePlan(List<String> statements, List<String> problems) {
     }
     sql.append("\nWITH ").append(TableSettings.text(TableSettings.of(spec)));
     if (spec.description() != null) {
-      sql.append("\nCOMMENT ").append(SqlStatements.text(spec.description()));
+      sql.append("\nCOMMENT ").append(SqlText.string(spec.description()));
     }
     statements.add(sql.toString());
     return new TablePlan(statements, List.of());
@@ -171,9 +167,9 @@ record TablePlan(List<String> statements, List<String> problems) {
             "ALTER TABLE "
                 + quotedName(table)
                 + " ALTER COLUMN "
-                + SqlStatements.identifier(wanted.name())
+                + SqlText.name(wanted.name())
                 + " COMMENT "
-                + SqlStatements.text(doc));
+                + SqlText.string(doc));
   }
 
   private static Optional<String> compare(Column wanted, boolean required, JsonNode there) {
@@ -233,11 +229,11 @@ record TablePlan(List<String> statements, List<String> problems) {
   }
 
   private static String definition(Column column, boolean required) {
-    return SqlStatements.identifier(column.name())
+    return SqlText.name(column.name())
         + " "
         + column.type()
         + (required ? " NOT NULL" : "")
-        + (column.doc() == null ? "" : " COMMENT " + SqlStatements.text(column.doc()));
+        + (column.doc() == null ? "" : " COMMENT " + SqlText.string(column.doc()));
   }
 
   /** {@code day(at), bucket(16, id)}, as SQL and the catalog write it. */
@@ -258,12 +254,12 @@ record TablePlan(List<String> statements, List<String> problems) {
   }
 
   private static String sortField(SortField field) {
-    return SqlStatements.identifier(field.column())
+    return SqlText.name(field.column())
         + (field.direction() == SortDirection.DESCENDING ? " DESC" : "");
   }
 
   private static String names(List<String> columns) {
-    return String.join(", ", columns.stream().map(SqlStatements::identifier).toList());
+    return String.join(", ", columns.stream().map(SqlText::name).toList());
   }
 
   private static List<String> lower(List<String> names) {

@@ -2,6 +2,7 @@ package dev.weir.crds.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.crds.table.TableSpec;
+import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ record TableSettings(String option, @Nullable String property, String value) {
   }
 
   private static TableSettings passedOn(String property, String value) {
-    return new TableSettings(SqlStatements.text(property), property, value);
+    return new TableSettings(SqlText.string(property), property, value);
   }
 
   /** Those that {@code stored} has otherwise. A description that is not wanted may be another's. */
@@ -97,7 +98,7 @@ record TableSettings(String option, @Nullable String property, String value) {
   /** {@code (option = 'value', …)}. */
   static String text(List<TableSettings> settings) {
     return settings.stream()
-        .map(setting -> setting.option() + " = " + SqlStatements.text(setting.value()))
+        .map(setting -> setting.option() + " = " + SqlText.string(setting.value()))
         .collect(Collectors.joining(", ", "(", ")"));
   }
 }

@@ -1,8 +1,11 @@
 package dev.weir.crds.apply;
 
+import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.SqlType;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** SQL types in the one spelling in which two can be compared. Pure. */
 final class TypeNames {
@@ -30,12 +33,6 @@ final class TypeNames {
           Map.entry("DATETIME", "TIMESTAMP"),
           Map.entry("TIMESTAMP WITHOUT TIME ZONE", "TIMESTAMP"),
           Map.entry("TIMESTAMP WITH TIME ZONE", "TIMESTAMPTZ"));
-  private static final Pattern TEXT_LENGTH =
-      Pattern.compile("\\b(VARCHAR|CHAR|TEXT)\\s*\\([0-9]+\\)");
-  private static final Pattern FLOAT_BITS =
-      Pattern.compile("\\bFLOAT\\s*\\(\\s*([0-9]{1,2})\\s*\\)");
-  private static final Pattern WORDS =
-      Pattern.compile("[A-Z][A-Z0-9_]*( (PRECISION|WITH TIME ZONE|WITHOUT TIME ZONE))?");
 
   private TypeNames() {}
 
@@ -44,16 +41,33 @@ final class TypeNames {
    * NUMERIC(12,2)} too.
    */
   static String normalise(String type) {
-    String plain = type.strip().toUpperCase(Locale.ROOT).replaceAll("\\s+", " ");
-    plain = TEXT_LENGTH.matcher(plain).replaceAll("$1");
-    plain =
-        FLOAT_BITS
-            .matcher(plain)
-            .replaceAll(
-                bits -> Integer.parseInt(bits.group(1)) <= Float.PRECISION ? "FLOAT" : "DOUBLE");
-    plain =
-        WORDS.matcher(plain).replaceAll(word -> ALIASES.getOrDefault(word.group(), word.group()));
-    return plain.replaceAll("\\s*([(),\\[\\]])\\s*", "$1");
+    try {
+      return canonical(SqlType.parse(type));
+    } catch (SqlSyntaxException e) {
+      // The engine reports the error when the type is applied.
+      return type.strip().toUpperCase(Locale.ROOT);
+    }
+  }
+
+  private static String canonical(SqlType type) {
+    String kind = ALIASES.getOrDefault(type.kind(), type.kind());
+    String numbers = type.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
+    if (type.isList()) {
+      return canonical(type.member(0)) + "[" + numbers + "]";
+    }
+    if (!type.members().isEmpty()) {
+      return type.members().stream()
+          .map(
+              member ->
+                  SqlText.name(member.name().toUpperCase(Locale.ROOT))
+                      + " "
+                      + canonical(member.type()))
+          .collect(Collectors.joining(",", kind + "(", ")"));
+    }
+    if (kind.equals("FLOAT") && type.numbers().size() == 1) {
+      return type.numbers().getFirst() <= Float.PRECISION ? "FLOAT" : "DOUBLE";
+    }
+    return numbers.isEmpty() || kind.equals("VARCHAR") ? kind : kind + "(" + numbers + ")";
   }
 
   /** Whether the two mean one type. */

@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -122,7 +123,7 @@ public record CellStatement(
           describer.apply(
               new QueryRequest(
                   caller,
-                  "SELECT * FROM \"" + name + "\"",
+                  "SELECT * FROM " + SqlText.name(name),
                   List.of(),
                   List.of(),
                   namespace,

@@ -1,5 +1,8 @@
 package dev.weir.crds.notebook;
 
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,19 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the parameters, table references and WITH names in the text of a statement. Pure. */
 final class StatementText {
-  /** Strings, quoted names, comments or their start, parameters, words, and punctuation. */
-  private static final Pattern TOKENS =
-      Pattern.compile(
-          "'[^']*+'|[eE]'(?:[^'\\\\]++|\\\\(?s:.)|'')*+'|\"[^\"]*+\"|--[^\\n]*+|/\\*"
-              + "|(\\$(?:[\\p{L}_][\\p{L}\\p{N}_]*+)?\\$)(?s:.*?)\\1|\\$[a-z][a-z0-9_]*+"
-              + "|[\\p{L}_][\\p{L}\\p{N}_$]*+|[(),.;]|\\s++");
-
-  private static final Pattern COMMENT_MARKS = Pattern.compile("/\\*|\\*/");
 
   /** Words that can follow a table without being its alias, besides {@link #BEHIND_TABLES}. */
   private static final Pattern NO_ALIAS =
@@ -47,8 +41,6 @@ final class StatementText {
           "SET",
           "VALUES",
           "RETURNING");
-
-  private record Token(String text, int start, int end) {}
 
   /** A plain name in the place of a table that no enclosing WITH defines. */
   private record Reference(String name, Token token, boolean aliased) {}
@@ -83,9 +75,9 @@ final class StatementText {
   private boolean next;
 
   private StatementText(String sql) {
-    List<Token> tokens = tokens(sql).stream().filter(token -> !isGap(token.text())).toList();
+    List<Token> tokens = SqlLexer.tokenize(sql);
     for (int i = 0; i < tokens.size(); i++) {
-      followWith(tokens.get(i).text());
+      followWith(tokens.get(i));
       take(tokens.get(i), i + 1 < tokens.size() ? tokens.get(i + 1).text() : ";");
     }
   }
@@ -113,14 +105,14 @@ final class StatementText {
       Token token = reference.token();
       if (name != null) {
         String alias = reference.aliased() ? "" : " AS " + token.text();
-        text.replace(token.start(), token.end(), "\"" + name + "\"" + alias);
+        text.replace(token.start(), token.end(), SqlText.name(name) + alias);
       }
     }
     return text.toString();
   }
 
-  private void followWith(String token) {
-    String upper = token.toUpperCase(Locale.ROOT);
+  private void followWith(Token token) {
+    String upper = token.text().toUpperCase(Locale.ROOT);
     scope.with =
         switch (scope.with) {
           case NONE -> upper.equals("WITH") ? With.BEFORE_NAME : With.NONE;
@@ -173,8 +165,8 @@ final class StatementText {
       next = true;
     } else if (BEHIND_TABLES.contains(upper) || scope.with == With.BEFORE_NAME) {
       scope.among = false;
-    } else if (table && !following.equals(".") && !following.equals("(")) {
-      String name = name(token.text());
+    } else if (table && token.isName() && !following.equals(".") && !following.equals("(")) {
+      String name = name(token);
       if (!scope.names.contains(name)
           && outer.stream().noneMatch(each -> each.names.contains(name))) {
         boolean aliased =
@@ -185,40 +177,15 @@ final class StatementText {
     }
   }
 
-  private static String name(String token) {
-    return (token.startsWith("\"") ? token.substring(1, token.length() - 1) : token)
-        .toLowerCase(Locale.ROOT);
-  }
-
-  private static List<Token> tokens(String sql) {
-    List<Token> tokens = new ArrayList<>();
-    Matcher matcher = TOKENS.matcher(sql);
-    int end = 0;
-    while (matcher.find(end)) {
-      end = matcher.group().equals("/*") ? commentEnd(sql, matcher.start()) : matcher.end();
-      tokens.add(new Token(sql.substring(matcher.start(), end), matcher.start(), end));
-    }
-    return tokens;
-  }
-
-  /** Comments nest. Only the start of an unclosed one is a token, and the engine refuses it. */
-  private static int commentEnd(String sql, int start) {
-    Matcher marks = COMMENT_MARKS.matcher(sql).region(start, sql.length());
-    int depth = 0;
-    while (marks.find()) {
-      depth += marks.group().equals("/*") ? 1 : -1;
-      if (depth == 0) {
-        return marks.end();
-      }
-    }
-    return start + 2;
+  private static String name(Token token) {
+    return (token.isName() ? token.value() : token.text()).toLowerCase(Locale.ROOT);
   }
 
   /** The statement with each token replaced. */
   static String replaceTokens(String sql, UnaryOperator<String> replacement) {
     StringBuilder text = new StringBuilder();
     int end = 0;
-    for (Token token : tokens(sql)) {
+    for (Token token : SqlLexer.tokenize(sql)) {
       text.append(sql, end, token.start()).append(replacement.apply(token.text()));
       end = token.end();
     }
@@ -227,12 +194,16 @@ final class StatementText {
 
   /** The statement in one line, without comments and the semicolon at its end. */
   static String inOneLine(String sql) {
-    String line = replaceTokens(sql, token -> isGap(token) ? " " : token);
-    int end = line.length();
-    while (end > 0 && (line.charAt(end - 1) == ' ' || line.charAt(end - 1) == ';')) {
-      end--;
+    StringBuilder line = new StringBuilder();
+    int end = 0;
+    int length = 0;
+    for (Token token : SqlLexer.tokenizeWithComments(sql)) {
+      boolean comment = token.kind() == Token.Kind.COMMENT;
+      line.append(token.start() > end ? " " : "").append(comment ? " " : token.text());
+      end = token.end();
+      length = comment || token.isSymbol(';') ? length : line.length();
     }
-    return line.substring(0, end).strip();
+    return line.substring(0, length).strip();
   }
 
   /**
@@ -243,12 +214,8 @@ final class StatementText {
   static String withTables(String sql, String definitions) {
     int begin = 0;
     boolean with = false;
-    for (Token each : tokens(sql)) {
-      String token = each.text();
-      if (isGap(token)) {
-        continue;
-      }
-      if (token.equalsIgnoreCase(with ? "RECURSIVE" : "WITH")) {
+    for (Token each : SqlLexer.tokenize(sql, 0, 2)) {
+      if (each.isWord(with ? "RECURSIVE" : "WITH")) {
         begin = each.end();
         with = true;
       } else {
@@ -258,11 +225,5 @@ final class StatementText {
     }
     String inserted = with ? " " + definitions + "," : "WITH " + definitions + " ";
     return sql.substring(0, begin) + inserted + sql.substring(begin);
-  }
-
-  private static boolean isGap(String token) {
-    return token.isBlank()
-        || token.startsWith("--")
-        || (token.startsWith("/*") && token.length() > 2);
   }
 }

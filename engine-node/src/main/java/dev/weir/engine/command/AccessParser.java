@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.sql.Token;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

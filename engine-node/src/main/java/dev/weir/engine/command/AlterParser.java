@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.sql.Token;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.Token;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

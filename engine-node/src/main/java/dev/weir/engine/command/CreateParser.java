@@ -4,7 +4,9 @@ import dev.weir.engine.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.command.TableCommand.PartitionColumn;
 import dev.weir.engine.command.TableCommand.SortColumn;
 import dev.weir.engine.command.TableCommand.TableClauses;
-import dev.weir.engine.command.Token.Kind;
+import dev.weir.sql.SqlType;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +74,7 @@ final class CreateParser {
   /** {@code name TYPE [NOT NULL | NULL | PRIMARY KEY | COMMENT 'text']…}. */
   static ColumnDefinition column(TokenReader reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
-    ColumnType type = TypeParser.read(reader);
+    SqlType type = reader.type();
     boolean required = false;
     String comment = null;
     while (true) {
@@ -132,7 +134,7 @@ final class CreateParser {
       if (value.kind() != Kind.STRING && value.kind() != Kind.NUMBER && value.kind() != Kind.WORD) {
         throw reader.unexpected("the value of " + name);
       }
-      options.put(name.toString().toLowerCase(Locale.ROOT), reader.next().value());
+      options.put(name.toString().toLowerCase(Locale.ROOT), reader.optionValue());
     } while (reader.accept(','));
     reader.expect(')');
     return options;

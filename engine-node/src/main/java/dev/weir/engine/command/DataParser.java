@@ -2,7 +2,8 @@ package dev.weir.engine.command;
 
 import dev.weir.engine.command.DataCommand.Assignment;
 import dev.weir.engine.command.DataCommand.Conflict;
-import dev.weir.engine.command.Token.Kind;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,7 +146,7 @@ final class DataParser {
     Token value = reader.peek();
     String text = "true";
     if (value.kind() == Kind.STRING || value.kind() == Kind.NUMBER || value.isName()) {
-      text = reader.next().value();
+      text = reader.optionValue();
     }
     if (options.put(name, text) != null) {
       throw reader.error(at, "the option " + name + " is given twice", null);

@@ -2,7 +2,8 @@ package dev.weir.engine.command;
 
 import dev.weir.engine.command.TableCommand.PartitionColumn;
 import dev.weir.engine.command.TableCommand.PartitionTransform;
-import dev.weir.engine.command.Token.Kind;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.engine.command.ShowCommand.Subject;
+import dev.weir.sql.Token;
 import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;
 import org.jspecify.annotations.Nullable;

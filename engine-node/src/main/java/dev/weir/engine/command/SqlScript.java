@@ -1,7 +1,9 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.Token.Kind;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +22,7 @@ public final class SqlScript {
      * libraries of the parser.
      */
     public boolean selectsCluster() {
-      SqlLexer lexer = new SqlLexer(new StatementText(sql));
+      SqlLexer lexer = new SqlLexer(sql);
       Token first = lexer.next();
       return (first.isWord("USE") || first.isWord("SET")) && lexer.next().isWord("CLUSTER");
     }
@@ -34,13 +36,14 @@ public final class SqlScript {
    * @throws WeirException SYNTAX_ERROR when a text, a quoted name or a comment is not closed
    */
   public static List<Statement> split(String script) {
-    SqlLexer lexer = new SqlLexer(new StatementText(script));
+    StatementText text = new StatementText(script);
+    SqlLexer lexer = new SqlLexer(script);
     List<Statement> statements = new ArrayList<>();
     int start = -1;
     int end = -1;
     Token token;
     do {
-      token = lexer.next();
+      token = text.validate(lexer.next());
       boolean separates = token.kind() == Kind.END || token.isSymbol(';');
       if (!separates) {
         start = start < 0 ? token.start() : start;

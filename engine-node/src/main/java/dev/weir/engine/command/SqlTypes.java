@@ -2,6 +2,8 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +29,7 @@ public final class SqlTypes {
    * @param ids gives each nested field an id; ids are preliminary, the catalog makes new ones
    * @throws WeirException TYPE_MISMATCH for a type that tables cannot have
    */
-  public static Type declared(String column, ColumnType type, AtomicInteger ids) {
+  public static Type declared(String column, SqlType type, AtomicInteger ids) {
     return toIceberg(column, type, ids, false);
   }
 
@@ -37,30 +39,32 @@ public final class SqlTypes {
    * DECIMAL(38,0), TIMESTAMP_NS becomes TIMESTAMP.
    */
   public static Type derived(String column, String engineType, AtomicInteger ids) {
-    return toIceberg(column, TypeParser.parse(engineType), ids, true);
+    return toIceberg(column, parse(engineType), ids, true);
   }
 
   /** The structure of a type that DuckDB's DESCRIBE printed. */
-  public static ColumnType parse(String engineType) {
-    return TypeParser.parse(engineType);
+  public static SqlType parse(String engineType) {
+    try {
+      return SqlType.parse(engineType);
+    } catch (SqlSyntaxException e) {
+      throw new StatementText(engineType).syntaxError(e);
+    }
   }
 
-  private static Type toIceberg(
-      String column, ColumnType type, AtomicInteger ids, boolean lenient) {
-    return switch (type) {
-      case ColumnType.Scalar scalar -> scalar(column, scalar, lenient);
-      case ColumnType.ListOf list ->
+  private static Type toIceberg(String column, SqlType type, AtomicInteger ids, boolean lenient) {
+    return switch (type.isList() ? "[]" : type.kind()) {
+      case "[]" ->
           Types.ListType.ofOptional(
-              ids.incrementAndGet(), toIceberg(column, list.element(), ids, lenient));
-      case ColumnType.MapOf map ->
+              ids.incrementAndGet(), toIceberg(column, type.member(0), ids, lenient));
+      case "MAP" ->
           Types.MapType.ofOptional(
               ids.incrementAndGet(),
               ids.incrementAndGet(),
-              toIceberg(column, map.key(), ids, lenient),
-              toIceberg(column, map.value(), ids, lenient));
-      case ColumnType.StructOf struct -> {
+              toIceberg(column, type.member(0), ids, lenient),
+              toIceberg(column, type.member(1), ids, lenient));
+      case "STRUCT" -> {
         List<Types.NestedField> fields = new ArrayList<>();
-        for (ColumnType.Field field : struct.fields()) {
+        for (SqlType.Member field : type.members()) {
           fields.add(
               Types.NestedField.optional(
                   ids.incrementAndGet(),
@@ -69,35 +73,36 @@ public final class SqlTypes {
         }
         yield Types.StructType.of(fields);
       }
+      default -> scalar(column, type, lenient);
     };
   }
 
-  private static Type scalar(String column, ColumnType.Scalar type, boolean lenient) {
-    Type simple = simple(type.name());
+  private static Type scalar(String column, SqlType type, boolean lenient) {
+    Type simple = simple(type.kind());
     if (simple != null) {
       return simple;
     }
-    return switch (type.name()) {
-      case "FLOAT" -> floating(column, type.arguments());
-      case "DECIMAL", "NUMERIC", "DEC" -> decimal(column, type.arguments());
+    return switch (type.kind()) {
+      case "FLOAT" -> floating(column, type.numbers());
+      case "DECIMAL", "NUMERIC", "DEC" -> decimal(column, type.numbers());
       case "UBIGINT", "UINT64" -> Types.DecimalType.of(20, 0);
       case "ENUM", "JSON", "NULL" -> Types.StringType.get();
       case "HUGEINT", "INT128", "UHUGEINT", "BIGNUM" -> {
         if (lenient) {
           yield Types.DecimalType.of(DECIMAL_PRECISION_MAX, 0);
         }
-        throw refused(column, type.name(), "Use DECIMAL(38,0), which holds 38 digits.");
+        throw refused(column, type.kind(), "Use DECIMAL(38,0), which holds 38 digits.");
       }
       case "TIMESTAMP_NS", "TIMESTAMP_MS", "TIMESTAMP_S" -> {
         if (lenient) {
           yield Types.TimestampType.withoutZone();
         }
-        throw refused(column, type.name(), "Use TIMESTAMP, which has microseconds.");
+        throw refused(column, type.kind(), "Use TIMESTAMP, which has microseconds.");
       }
       default ->
           throw refused(
               column,
-              type.name(),
+              type.kind(),
               "Types are BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, FLOAT, DOUBLE,"
                   + " DECIMAL(p,s), VARCHAR, DATE, TIME, TIMESTAMP, TIMESTAMPTZ, UUID, BLOB, T[],"
                   + " STRUCT(…) and MAP(k, v).");

@@ -3,6 +3,8 @@ package dev.weir.engine.command;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,25 @@ public record StatementText(String sql) {
   /** A SYNTAX_ERROR at that place. */
   WeirException syntaxError(int offset, int length, String message, @Nullable String hint) {
     return error(ErrorCode.SYNTAX_ERROR, offset, length, message, hint);
+  }
+
+  /** The SYNTAX_ERROR for an error of the lexer or the type parser in this text. */
+  WeirException syntaxError(SqlSyntaxException error) {
+    return syntaxError(
+        error.offset(), error.length(), String.valueOf(error.getMessage()), error.hint());
+  }
+
+  /**
+   * Returns a token of this text if it is well-formed.
+   *
+   * @throws WeirException SYNTAX_ERROR otherwise
+   */
+  Token validate(Token token) {
+    try {
+      return token.validate();
+    } catch (SqlSyntaxException e) {
+      throw syntaxError(e);
+    }
   }
 
   /** A failure at that place. */

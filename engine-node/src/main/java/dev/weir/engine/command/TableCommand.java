@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.sql.SqlType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,7 @@ public sealed interface TableCommand extends Command {
    *
    * @param comment null when there is none
    */
-  record ColumnDefinition(
-      String name, ColumnType type, boolean required, @Nullable String comment) {}
+  record ColumnDefinition(String name, SqlType type, boolean required, @Nullable String comment) {}
 
   /** A column of an ORDER BY clause. Nulls come last when ascending, first when descending. */
   record SortColumn(String name, boolean descending) {}

@@ -1,7 +1,11 @@
 package dev.weir.engine.command;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.Token.Kind;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.SqlType;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,7 +28,7 @@ final class TokenReader {
 
   TokenReader(String sql) {
     this.statement = new StatementText(sql);
-    this.lexer = new SqlLexer(statement);
+    this.lexer = new SqlLexer(sql);
   }
 
   StatementText statement() {
@@ -37,7 +41,7 @@ final class TokenReader {
 
   Token peek(int ahead) {
     while (read.size() <= at + ahead) {
-      read.add(lexer.next());
+      read.add(statement.validate(lexer.next()));
     }
     return read.get(at + ahead);
   }
@@ -147,6 +151,33 @@ final class TokenReader {
     return next().value();
   }
 
+  /** Consumes a column type. */
+  SqlType type() {
+    try {
+      SqlType.Declaration declaration = SqlType.parseAt(statement.sql(), peek().start());
+      while (peek().start() < declaration.end()) {
+        next();
+      }
+      return declaration.type();
+    } catch (SqlSyntaxException e) {
+      throw statement.syntaxError(e);
+    }
+  }
+
+  /** Consumes an option's value. A number includes a directly attached unit: {@code 128MB}. */
+  String optionValue() {
+    Token last = next();
+    StringBuilder value = new StringBuilder(last.value());
+    if (last.kind() == Kind.NUMBER) {
+      while (peek().start() == last.end()
+          && (peek().kind() == Kind.WORD || peek().kind() == Kind.NUMBER)) {
+        last = next();
+        value.append(last.text());
+      }
+    }
+    return value.toString();
+  }
+
   boolean atEnd() {
     return peek().kind() == Kind.END || peek().isSymbol(';');
   }
@@ -237,21 +268,11 @@ final class TokenReader {
   }
 
   WeirException unexpected(String expected) {
-    Token token = peek();
-    String found =
-        token.kind() == Kind.END
-            ? "the statement ended"
-            : "found " + shortened(statement.sql().substring(token.start(), token.end()));
-    return statement.syntaxError(
-        token.start(), token.length(), "expected " + expected + ", " + found, null);
+    return statement.syntaxError(peek().unexpected(expected));
   }
 
   WeirException error(Token token, String message, @Nullable String hint) {
     return statement.syntaxError(token.start(), token.length(), message, hint);
-  }
-
-  private static String shortened(String text) {
-    return text.length() <= 40 ? text : text.substring(0, 40) + "…";
   }
 
   static String upper(String word) {

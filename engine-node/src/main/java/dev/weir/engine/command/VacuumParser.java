@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.sql.Token;
 import java.time.Duration;
 import org.apache.iceberg.catalog.TableIdentifier;
 

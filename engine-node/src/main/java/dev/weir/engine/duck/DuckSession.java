@@ -14,7 +14,7 @@ import dev.weir.engine.query.SqlSession;
 import dev.weir.engine.sql.EditedText;
 import dev.weir.engine.sql.ParsedStatement;
 import dev.weir.engine.sql.SourceText;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;

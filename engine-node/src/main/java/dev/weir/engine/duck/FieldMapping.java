@@ -1,7 +1,7 @@
 package dev.weir.engine.duck;
 
-import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.sql.SqlText;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HexFormat;

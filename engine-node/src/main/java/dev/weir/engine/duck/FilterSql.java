@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.resolve.ResolvedRelation;
 import dev.weir.engine.sql.Similarity;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.duck.FileFooter.RowGroup;
 import dev.weir.engine.duck.FileFooter.Values;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

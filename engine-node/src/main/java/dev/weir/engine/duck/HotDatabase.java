@@ -1,6 +1,6 @@
 package dev.weir.engine.duck;
 
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.weir.engine.duck;
 import dev.weir.engine.plan.FileRead;
 import dev.weir.engine.plan.PlannedTable;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.weir.engine.duck;
 
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

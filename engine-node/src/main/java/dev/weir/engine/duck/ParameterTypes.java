@@ -1,8 +1,8 @@
 package dev.weir.engine.duck;
 
-import dev.weir.engine.sql.SqlTokens;
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -109,30 +109,18 @@ public final class ParameterTypes {
     StringBuilder text = new StringBuilder();
     int from = 0;
     int plain = 0;
-    List<Token> tokens = SqlTokens.of(sql, 0, Integer.MAX_VALUE);
-    for (int i = 0; i < tokens.size(); i++) {
-      Token token = tokens.get(i);
-      if (token.kind() != Kind.SYMBOL) {
-        continue;
-      }
-      char symbol = sql.charAt(token.start());
-      int end = token.end();
+    for (Token token : SqlLexer.tokenize(sql)) {
       int number = 0;
-      if (symbol == '?') {
+      if (token.kind() == Kind.PARAMETER && token.text().equals("?")) {
         number = ++plain;
-      } else if (symbol == '$' && i + 1 < tokens.size() && isNumber(tokens.get(i + 1), end)) {
-        number = Integer.parseInt(sql, end, tokens.get(i + 1).end(), 10);
-        end = tokens.get(i + 1).end();
+      } else if (token.kind() == Kind.PARAMETER && token.text().matches(".[0-9]+")) {
+        number = Integer.parseInt(token.text().substring(1));
       }
       if (number > 0) {
         text.append(sql, from, token.start()).append(parameters.apply(number));
-        from = end;
+        from = token.end();
       }
     }
     return text.append(sql, from, sql.length()).toString();
-  }
-
-  private static boolean isNumber(Token token, int start) {
-    return token.kind() == Kind.NUMBER && token.start() == start;
   }
 }

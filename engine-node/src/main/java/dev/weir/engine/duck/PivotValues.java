@@ -3,7 +3,7 @@ package dev.weir.engine.duck;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.sql.EditedText;
 import dev.weir.engine.sql.PivotLists;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -3,11 +3,11 @@ package dev.weir.engine.duck;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.sql.EditedText.Edit;
-import dev.weir.engine.sql.SqlText;
-import dev.weir.engine.sql.SqlTokens;
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
 import dev.weir.engine.sql.TableReference;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +29,7 @@ final class ReferenceEdits {
           "this form cannot name " + String.join(".", reference.path()),
           "Write SELECT * FROM it instead.");
     }
-    List<Token> tokens = SqlTokens.of(text, reference.start(), TOKENS_MAX);
+    List<Token> tokens = SqlLexer.tokenize(text, reference.start(), TOKENS_MAX);
     int last = 2 * reference.path().size() - 2;
     if (tokens.size() <= last) {
       throw new IllegalStateException("no table name at " + reference.start());
@@ -56,9 +56,7 @@ final class ReferenceEdits {
       Token token = tokens.get(i);
       char first = text.charAt(token.start());
       depth += token.kind() != Kind.SYMBOL ? 0 : first == '(' ? 1 : first == ')' ? -1 : 0;
-      if (depth == 0
-          && SqlTokens.isWord(text, token, "AT")
-          && text.charAt(tokens.get(i + 1).start()) == '(') {
+      if (depth == 0 && token.isWord("AT") && text.charAt(tokens.get(i + 1).start()) == '(') {
         found = i;
       }
     }

@@ -1,7 +1,7 @@
 package dev.weir.engine.duck;
 
 import dev.weir.engine.resolve.RelationName;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.weir.engine.duck;
 
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

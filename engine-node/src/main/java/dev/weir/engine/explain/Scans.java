@@ -2,6 +2,8 @@ package dev.weir.engine.explain;
 
 import dev.weir.engine.duck.DeletedRows;
 import dev.weir.engine.duck.HotDatabase;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -15,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells of the scans of a plan which tables and columns they read. Used for one plan. */
 final class Scans {
-  private static final Pattern TEXTS = Pattern.compile("'(?:[^']|'')*'");
 
   private final List<TableRead> tables;
   private final List<TableRead> unseen;
@@ -76,7 +77,7 @@ final class Scans {
       }
     }
     for (String filter : scan.texts("Filters")) {
-      String text = TEXTS.matcher(filter).replaceAll("''");
+      String text = withoutStrings(filter);
       String folded = text.toLowerCase(Locale.ROOT);
       TypeUtil.indexByName(read.table().schema().asStruct())
           .forEach(
@@ -96,5 +97,15 @@ final class Scans {
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
         .matcher(filter)
         .find();
+  }
+
+  private static String withoutStrings(String filter) {
+    StringBuilder text = new StringBuilder(filter);
+    for (Token token : SqlLexer.tokenize(filter).reversed()) {
+      if (token.kind() == Token.Kind.STRING) {
+        text.replace(token.start(), token.end(), "''");
+      }
+    }
+    return text.toString();
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.engine.outside;
 
 import dev.weir.engine.outside.OutsideCatalog.TableName;
+import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -136,7 +137,7 @@ final class MySqlDialect implements DatabaseDialect {
 
   @Override
   public String quote(String name) {
-    return '`' + name.replace("`", "``") + '`';
+    return SqlText.mySqlName(name);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.weir.engine.outside;
 
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -45,22 +48,20 @@ final class PostgresCopy implements OutsideRows {
   static String statement(OutsideQuery query) {
     StringBuilder sql = new StringBuilder("COPY (");
     Iterator<Object> parameters = query.parameters().iterator();
-    boolean name = false;
-    for (char letter : query.sql().toCharArray()) {
-      name ^= letter == '"';
-      if (letter == '?' && !name) {
-        sql.append(literal(parameters.next()));
-      } else {
-        sql.append(letter);
+    int end = 0;
+    for (Token token : SqlLexer.tokenize(query.sql())) {
+      if (token.kind() == Token.Kind.PARAMETER) {
+        sql.append(query.sql(), end, token.start()).append(literal(parameters.next()));
+        end = token.end();
       }
     }
+    sql.append(query.sql(), end, query.sql().length());
     return sql.append(") TO STDOUT (FORMAT binary)").toString();
   }
 
   private static String literal(Object value) {
     return switch (value) {
-      // With E a backslash means the same whatever the server's settings say.
-      case String text -> "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
+      case String text -> SqlText.postgresString(text);
       case BigDecimal decimal -> "(" + decimal.toPlainString() + ")";
       case Integer whole -> "(" + whole + ")";
       case Long whole -> "(" + whole + ")";

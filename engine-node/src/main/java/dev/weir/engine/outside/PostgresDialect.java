@@ -1,6 +1,7 @@
 package dev.weir.engine.outside;
 
 import dev.weir.engine.outside.OutsideCatalog.TableName;
+import dev.weir.sql.SqlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -156,7 +157,7 @@ final class PostgresDialect implements DatabaseDialect {
 
   @Override
   public String quote(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
+    return SqlText.name(name);
   }
 
   /** The cast fixes the binary format. The caller verifies that the column still has that type. */

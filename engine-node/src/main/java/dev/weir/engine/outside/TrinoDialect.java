@@ -1,6 +1,7 @@
 package dev.weir.engine.outside;
 
 import dev.weir.engine.outside.OutsideCatalog.TableName;
+import dev.weir.sql.SqlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -127,7 +128,7 @@ final class TrinoDialect implements DatabaseDialect {
 
   @Override
   public String quote(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
+    return SqlText.name(name);
   }
 
   @Override

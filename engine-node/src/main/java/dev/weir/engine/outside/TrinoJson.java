@@ -1,6 +1,8 @@
 package dev.weir.engine.outside;
 
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -121,14 +123,11 @@ final class TrinoJson {
     List<String> parts = new ArrayList<>();
     int depth = 0;
     int start = 0;
-    boolean quoted = false;
-    for (int i = 0; i < list.length(); i++) {
-      char c = list.charAt(i);
-      quoted ^= c == '"';
-      depth += quoted ? 0 : c == '(' ? 1 : c == ')' ? -1 : 0;
-      if (c == ',' && depth == 0 && !quoted) {
-        parts.add(list.substring(start, i).strip());
-        start = i + 1;
+    for (Token token : SqlLexer.tokenize(list)) {
+      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
+      if (token.isSymbol(',') && depth == 0) {
+        parts.add(list.substring(start, token.start()).strip());
+        start = token.end();
       }
     }
     parts.add(list.substring(start).strip());

@@ -3,7 +3,7 @@ package dev.weir.engine.resolve;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedOutsideTable;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.weir.engine.result;
 
+import dev.weir.sql.SqlType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,8 @@ public final class ArrowDrain {
   private static Schema publishedSchema(Schema exported, List<String> typeNames) {
     List<Field> fields = new ArrayList<>();
     for (int i = 0; i < exported.getFields().size(); i++) {
-      fields.add(SqlTypes.published(exported.getFields().get(i), SqlType.parse(typeNames.get(i))));
+      fields.add(
+          SqlTypes.published(exported.getFields().get(i), SqlType.parseLenient(typeNames.get(i))));
     }
     return new Schema(fields, exported.getCustomMetadata());
   }

@@ -1,5 +1,6 @@
 package dev.weir.engine.result;
 
+import dev.weir.sql.SqlText;
 import java.util.StringJoiner;
 import org.apache.arrow.vector.types.FloatingPointPrecision;
 import org.apache.arrow.vector.types.TimeUnit;
@@ -80,7 +81,7 @@ final class ArrowTypeNames {
   private static String members(String open, Field field) {
     StringJoiner members = new StringJoiner(", ", open, ")");
     for (Field member : field.getChildren()) {
-      members.add("\"" + member.getName().replace("\"", "\"\"") + "\" " + SqlTypes.nameOf(member));
+      members.add(SqlText.name(member.getName()) + " " + SqlTypes.nameOf(member));
     }
     return members.toString();
   }

@@ -2,6 +2,7 @@ package dev.weir.engine.result;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.command.CommandResult;
+import dev.weir.sql.SqlType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -43,7 +44,7 @@ public final class CommandRows {
               column.name(),
               new FieldType(column.nullable(), arrowType(column.type()), null),
               null);
-      fields.add(SqlTypes.published(plain, SqlType.parse(column.type())));
+      fields.add(SqlTypes.published(plain, SqlType.parseLenient(column.type())));
     }
     Schema schema = new Schema(fields);
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {

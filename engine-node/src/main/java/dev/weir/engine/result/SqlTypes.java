@@ -1,6 +1,7 @@
 package dev.weir.engine.result;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.sql.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class SqlTypes {
    * @param sqlType as {@code DESCRIBE} prints it; an unknown one becomes text
    */
   public static Field fieldOf(String name, String sqlType) {
-    return field(name, SqlType.parse(sqlType), true);
+    return field(name, SqlType.parseLenient(sqlType), true);
   }
 
   /**

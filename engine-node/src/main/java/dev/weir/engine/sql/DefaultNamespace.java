@@ -1,7 +1,7 @@
 package dev.weir.engine.sql;
 
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.List;
 
 /**
@@ -14,32 +14,24 @@ final class DefaultNamespace {
 
   private DefaultNamespace() {}
 
-  static void quote(String sql, List<Token> tokens, List<EditedText.Edit> edits) {
+  static void quote(List<Token> tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i + 2 < tokens.size(); i++) {
       Token word = tokens.get(i);
-      if (SqlTokens.isWord(sql, word, WORD)
-          && isDot(sql, tokens.get(i + 1))
-          && continuesName(sql, tokens.get(i + 2))
-          && !mayBeAlias(sql, tokens, i)) {
+      if (word.isWord(WORD)
+          && tokens.get(i + 1).isSymbol('.')
+          && continuesName(tokens.get(i + 2))
+          && !mayBeAlias(tokens, i)) {
         ReservedWords.quote(word, edits);
       }
     }
   }
 
-  private static boolean isDot(String sql, Token token) {
-    return token.kind() == Kind.SYMBOL && sql.charAt(token.start()) == '.';
-  }
-
-  private static boolean continuesName(String sql, Token token) {
-    return token.kind() == Kind.WORD
-        || token.kind() == Kind.QUOTED_NAME
-        || (token.kind() == Kind.SYMBOL && sql.charAt(token.start()) == '*');
+  private static boolean continuesName(Token token) {
+    return token.isName() || token.isSymbol('*');
   }
 
   /** Behind AS OF TIMESTAMP '…' stands an alias, which is moved as it is. */
-  private static boolean mayBeAlias(String sql, List<Token> tokens, int at) {
-    return at > 0
-        && (tokens.get(at - 1).kind() == Kind.STRING
-            || SqlTokens.isWord(sql, tokens.get(at - 1), "AS"));
+  private static boolean mayBeAlias(List<Token> tokens, int at) {
+    return at > 0 && (tokens.get(at - 1).kind() == Kind.STRING || tokens.get(at - 1).isWord("AS"));
   }
 }

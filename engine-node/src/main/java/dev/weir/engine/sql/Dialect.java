@@ -1,7 +1,8 @@
 package dev.weir.engine.sql;
 
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,16 +69,16 @@ public record Dialect(Mode mode, EditedText query) {
    *     {@link PivotLists}, and AT may be the name of a column
    */
   static Dialect read(String sql, boolean refused) {
-    List<Token> head = SqlTokens.of(sql, 0, 2);
+    List<Token> head = SqlLexer.tokenize(sql, 0, 2);
     Mode mode = Mode.RUN;
     int queryStart = 0;
-    if (!head.isEmpty() && SqlTokens.isWord(sql, head.getFirst(), "EXPLAIN")) {
+    if (!head.isEmpty() && head.getFirst().isWord("EXPLAIN")) {
       Token last = head.getFirst();
       mode = Mode.EXPLAIN;
-      if (head.size() > 1 && SqlTokens.isWord(sql, head.get(1), "ANALYZE")) {
+      if (head.size() > 1 && head.get(1).isWord("ANALYZE")) {
         last = head.get(1);
         mode = Mode.EXPLAIN_ANALYZE;
-      } else if (head.size() > 1 && SqlTokens.isWord(sql, head.get(1), "PIPELINE")) {
+      } else if (head.size() > 1 && head.get(1).isWord("PIPELINE")) {
         last = head.get(1);
         mode = Mode.EXPLAIN_PIPELINE;
       }
@@ -90,12 +91,12 @@ public record Dialect(Mode mode, EditedText query) {
     boolean timeTravel = mentions(sql, "of");
     boolean defaultNamespace = mentions(sql, "default");
     if (timeTravel || defaultNamespace || refused) {
-      List<Token> tokens = SqlTokens.of(sql, queryStart, Integer.MAX_VALUE);
+      List<Token> tokens = SqlLexer.tokenize(sql, queryStart, Integer.MAX_VALUE);
       if (timeTravel) {
         addTimeTravel(sql, tokens, edits);
       }
       if (defaultNamespace) {
-        DefaultNamespace.quote(sql, tokens, edits);
+        DefaultNamespace.quote(tokens, edits);
       }
       if (refused) {
         PivotLists.add(sql, tokens, edits);
@@ -124,9 +125,8 @@ public record Dialect(Mode mode, EditedText query) {
     for (int i = 0; i < tokens.size(); i++) {
       boolean word =
           i + 1 < tokens.size()
-              && (sql.charAt(tokens.get(i + 1).start()) == '('
-                  || SqlTokens.isWord(sql, tokens.get(i + 1), "TIME"));
-      if (!word && SqlTokens.isWord(sql, tokens.get(i), "AT")) {
+              && (sql.charAt(tokens.get(i + 1).start()) == '(' || tokens.get(i + 1).isWord("TIME"));
+      if (!word && tokens.get(i).isWord("AT")) {
         ReservedWords.quote(tokens.get(i), edits);
       }
     }
@@ -135,13 +135,13 @@ public record Dialect(Mode mode, EditedText query) {
   private static void addTimeTravel(String sql, List<Token> tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i + 3 < tokens.size(); i++) {
       Token literal = tokens.get(i + 3);
-      if (SqlTokens.isWord(sql, tokens.get(i), "AS")
-          && SqlTokens.isWord(sql, tokens.get(i + 1), "OF")
-          && SqlTokens.isWord(sql, tokens.get(i + 2), "TIMESTAMP")
+      if (tokens.get(i).isWord("AS")
+          && tokens.get(i + 1).isWord("OF")
+          && tokens.get(i + 2).isWord("TIMESTAMP")
           && literal.kind() == Kind.STRING) {
         // The engine wants the alias in front of AT; people write it behind.
         int behind = i + 4;
-        if (behind < tokens.size() && SqlTokens.isWord(sql, tokens.get(behind), "AS")) {
+        if (behind < tokens.size() && tokens.get(behind).isWord("AS")) {
           behind++;
         }
         String alias = "";

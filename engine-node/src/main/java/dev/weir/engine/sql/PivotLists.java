@@ -1,7 +1,7 @@
 package dev.weir.engine.sql;
 
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -24,7 +24,7 @@ public final class PivotLists {
 
   static void add(String sql, List<Token> tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i < tokens.size(); i++) {
-      if (SqlTokens.isWord(sql, tokens.get(i), "PIVOT") && beginsQuery(sql, tokens, i)) {
+      if (tokens.get(i).isWord("PIVOT") && beginsQuery(sql, tokens, i)) {
         addTo(sql, tokens, i + 1, edits);
       }
     }

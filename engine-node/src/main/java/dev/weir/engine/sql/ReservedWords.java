@@ -1,7 +1,8 @@
 package dev.weir.engine.sql;
 
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -89,7 +90,7 @@ final class ReservedWords {
    * it only ends too early.
    */
   private static List<Token> around(String sql, int place) {
-    List<Token> tokens = SqlTokens.of(sql, 0, Integer.MAX_VALUE);
+    List<Token> tokens = SqlLexer.tokenize(sql);
     int at = tokens.size() - 1;
     while (at > 0 && tokens.get(at).start() > place) {
       at--;

@@ -2,6 +2,7 @@ package dev.weir.engine.upload;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,13 +40,13 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
       String table, @Nullable String format, Map<String, List<String>> parameters) {
     List<String> options = new ArrayList<>();
     if (format != null) {
-      options.add("FORMAT " + text(format));
+      options.add("FORMAT " + SqlText.string(format));
     }
     new TreeMap<>(parameters)
         .forEach(
             (name, values) -> {
               if (!NOT_OPTIONS.contains(name)) {
-                options.add(optionName(name) + " " + text(values.getLast()));
+                options.add(optionName(name) + " " + SqlText.string(values.getLast()));
               }
             });
     return new CopyStatement(tableName(table), columns(parameters), options);
@@ -58,7 +59,7 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
 
   /** The statement that loads the files of these references together. */
   public String from(List<String> references) {
-    String files = String.join(", ", references.stream().map(CopyStatement::text).toList());
+    String files = String.join(", ", references.stream().map(SqlText::string).toList());
     String list = columns.isEmpty() ? "" : " (" + String.join(", ", columns) + ")";
     String source = "COPY " + table + list + " FROM " + files;
     return options.isEmpty() ? source : source + " (" + String.join(", ", options) + ")";
@@ -70,7 +71,7 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
         .flatMap(names -> Stream.of(names.split(",")))
         .map(String::strip)
         .filter(name -> !name.isEmpty())
-        .map(CopyStatement::identifier)
+        .map(SqlText::name)
         .toList();
   }
 
@@ -83,7 +84,7 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
           "'" + table + "' is not the name of a table.",
           "Write it as namespace.table.");
     }
-    return identifier(table.substring(0, point)) + "." + identifier(table.substring(point + 1));
+    return SqlText.name(table.substring(0, point)) + "." + SqlText.name(table.substring(point + 1));
   }
 
   /** {@code onError} to {@code ON_ERROR}. */
@@ -95,13 +96,5 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
           "Options are words, as in onError=report.");
     }
     return parameter.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
-  }
-
-  private static String identifier(String name) {
-    return "\"" + name.replace("\"", "\"\"") + "\"";
-  }
-
-  private static String text(String value) {
-    return "'" + value.replace("'", "''") + "'";
   }
 }

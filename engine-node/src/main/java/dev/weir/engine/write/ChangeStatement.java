@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.engine.command.DataCommand.Assignment;
 import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ record ChangeStatement(
     if (rows != null) {
       query.add(", " + ParameterRows.NUMBER);
     }
-    query.add(" FROM " + SqlText.table(name) + " AS " + table);
+    query.add(" FROM " + SqlText.table(name.namespace().levels(), name.name()) + " AS " + table);
     if (rows != null) {
       query.add(", " + rows.standIn());
     }

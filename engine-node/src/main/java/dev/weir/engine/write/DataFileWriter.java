@@ -1,7 +1,7 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.write.FileStatistics.Statistics;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

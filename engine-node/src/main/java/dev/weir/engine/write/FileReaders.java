@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileOption;
 import dev.weir.engine.input.RowFile;
 import dev.weir.engine.input.TextOptions;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

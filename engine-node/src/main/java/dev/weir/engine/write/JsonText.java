@@ -1,7 +1,7 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.sql.SqlText;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Type.TypeID;

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.engine.duck.FileRows;
 import dev.weir.engine.duck.FileRows.Source;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.weir.engine.write;
 
 import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.sql.SqlTokens;
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,8 +32,8 @@ final class LoneParameters {
     Map<Integer, SqlSlice.Parameter> parameters =
         query.parameters().stream()
             .collect(Collectors.toMap(SqlSlice.Parameter::offset, Function.identity()));
-    List<Token> tokens = SqlTokens.of(sql, 0, Integer.MAX_VALUE);
-    int level = SqlTokens.isWord(sql, tokens.getFirst(), "VALUES") ? 1 : 0;
+    List<Token> tokens = SqlLexer.tokenize(sql);
+    int level = tokens.getFirst().isWord("VALUES") ? 1 : 0;
     Map<Integer, Integer> columns = new HashMap<>();
     boolean inList = level == 1;
     boolean begins = false;
@@ -64,14 +64,14 @@ final class LoneParameters {
 
   /** Whether the next token is one that no value goes on with. */
   private static boolean endsValue(String sql, int end) {
-    List<Token> next = SqlTokens.of(sql, end, 1);
+    List<Token> next = SqlLexer.tokenize(sql, end, 1);
     if (next.isEmpty()) {
       return true;
     }
     Token token = next.getFirst();
     return sql.charAt(token.start()) == ','
         || sql.charAt(token.start()) == ')'
-        || SqlTokens.isWord(sql, token, "AS")
-        || LIST_ENDS.stream().anyMatch(word -> SqlTokens.isWord(sql, token, word));
+        || token.isWord("AS")
+        || LIST_ENDS.stream().anyMatch(word -> token.isWord(word));
   }
 }

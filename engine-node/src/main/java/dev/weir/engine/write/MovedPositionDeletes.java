@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.iceberg.MovedTables;

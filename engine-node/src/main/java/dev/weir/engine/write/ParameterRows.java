@@ -4,10 +4,9 @@ import dev.weir.engine.command.Command;
 import dev.weir.engine.command.DataCommand;
 import dev.weir.engine.command.DataCommand.Assignment;
 import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.sql.SqlText;
-import dev.weir.engine.sql.SqlTokens;
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -64,14 +63,10 @@ public record ParameterRows(Path file, List<String> types) {
 
   /** Every word and quoted name, in lower case. */
   private static Set<String> names(SqlSlice slice) {
-    String sql = slice.text();
     Set<String> names = new HashSet<>();
-    for (Token token : SqlTokens.of(sql, 0, Integer.MAX_VALUE)) {
-      if (token.kind() == Kind.WORD) {
-        names.add(sql.substring(token.start(), token.end()).toLowerCase(Locale.ROOT));
-      } else if (token.kind() == Kind.QUOTED_NAME) {
-        String name = sql.substring(token.start() + 1, token.end() - 1);
-        names.add(name.replace("\"\"", "\"").toLowerCase(Locale.ROOT));
+    for (Token token : SqlLexer.tokenize(slice.text())) {
+      if (token.isName()) {
+        names.add(token.value().toLowerCase(Locale.ROOT));
       }
     }
     return names;

@@ -1,7 +1,7 @@
 package dev.weir.engine.write;
 
 import dev.weir.engine.duck.Microseconds;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.weir.engine.command.SqlSlice;
 import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.query.SessionOpener;
 import dev.weir.engine.query.SqlSession;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

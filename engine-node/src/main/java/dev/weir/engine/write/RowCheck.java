@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;

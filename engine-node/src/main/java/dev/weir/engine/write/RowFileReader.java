@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
 import dev.weir.engine.input.RowFile;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.weir.engine.write;
 
 import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.sql.SqlTokens;
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +15,8 @@ final class SingleRow {
   /** What is between the brackets; null when the query is another one, or has more rows. */
   static @Nullable SqlSlice of(SqlSlice query) {
     String sql = query.text();
-    List<Token> tokens = SqlTokens.of(sql, 0, Integer.MAX_VALUE);
-    if (tokens.size() < 4 || !SqlTokens.isWord(sql, tokens.getFirst(), "VALUES")) {
+    List<Token> tokens = SqlLexer.tokenize(sql);
+    if (tokens.size() < 4 || !tokens.getFirst().isWord("VALUES")) {
       return null;
     }
     int depth = 0;

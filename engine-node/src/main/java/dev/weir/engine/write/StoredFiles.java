@@ -10,7 +10,7 @@ import dev.weir.engine.query.SessionOpener;
 import dev.weir.engine.resolve.Pin;
 import dev.weir.engine.resolve.RelationName;
 import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -164,17 +163,6 @@ public final class TableAccess {
           what + " is for administrators",
           "Ask an administrator to do it.");
     }
-  }
-
-  /** How a grant writes a name: a level that holds a dot or a quote is quoted. */
-  public static String grantObject(List<String> levels) {
-    return levels.stream()
-        .map(
-            level ->
-                level.equals("*") || level.contains(".") || level.contains("\"")
-                    ? '"' + level.replace("\"", "\"\"") + '"'
-                    : level)
-        .collect(Collectors.joining("."));
   }
 
   private WeirException notFound(TableIdentifier name, QueryContext context) {

@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.resolve.DistinctColumns;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

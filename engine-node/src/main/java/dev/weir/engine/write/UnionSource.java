@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.command.CommandRunner.Progress;
 import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.sql.SqlText;
+import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
 import org.apache.iceberg.types.Types;

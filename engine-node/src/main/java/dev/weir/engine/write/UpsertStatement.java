@@ -6,8 +6,8 @@ import dev.weir.engine.command.DataCommand.Conflict;
 import dev.weir.engine.command.DataCommand.Insert;
 import dev.weir.engine.command.SqlSlice;
 import dev.weir.engine.duck.FieldMapping;
-import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.sql.SqlText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +154,7 @@ record UpsertStatement(
   }
 
   private String table() {
-    return SqlText.table(name) + " AS " + alias();
+    return SqlText.table(name.namespace().levels(), name.name()) + " AS " + alias();
   }
 
   private String sameKey(Function<Types.NestedField, String> given) {

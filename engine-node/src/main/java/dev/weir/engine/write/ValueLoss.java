@@ -1,9 +1,9 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.command.ColumnType;
 import dev.weir.engine.command.SqlTypes;
-import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.SqlType;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -73,59 +73,54 @@ enum ValueLoss {
   abstract @Nullable String condition(String value, String source, Type target);
 
   /** Returns null if no value of the source type has this loss. */
-  @Nullable String find(String value, ColumnType source, Type target) {
+  @Nullable String find(String value, SqlType source, Type target) {
     return find(value, source, target, 0);
   }
 
-  private @Nullable String find(String value, ColumnType source, Type target, int depth) {
-    return switch (source) {
-      case ColumnType.Scalar scalar -> inScalar(value, scalar, target, depth);
-      case ColumnType.ListOf list when target.isListType() ->
-          inList(value, list.element(), target.asListType().elementType(), depth);
-      case ColumnType.MapOf map when target.isMapType() ->
-          first(
-              Stream.of(
-                  inList("map_keys(" + value + ")", map.key(), target.asMapType().keyType(), depth),
-                  inList(
-                      "map_values(" + value + ")",
-                      map.value(),
-                      target.asMapType().valueType(),
-                      depth)));
-      case ColumnType.StructOf struct when target.isStructType() ->
-          first(
-              struct.fields().stream()
-                  .map(field -> inField(value, field, target.asStructType(), depth)));
-      case ColumnType.StructOf struct when target.isMapType() ->
-          first(
-              struct.fields().stream()
-                  .map(
-                      field ->
-                          find(
-                              member(value, field),
-                              field.type(),
-                              target.asMapType().valueType(),
-                              depth)));
-      default -> null;
+  private @Nullable String find(String value, SqlType source, Type target, int depth) {
+    if (source.isList()) {
+      return target.isListType()
+          ? inList(value, source.member(0), target.asListType().elementType(), depth)
+          : null;
+    }
+    return switch (source.kind()) {
+      case "MAP" -> target.isMapType() ? inMap(value, source, target.asMapType(), depth) : null;
+      case "STRUCT" ->
+          first(source.members().stream().map(field -> inMember(value, field, target, depth)));
+      default -> inScalar(value, source, target, depth);
     };
   }
 
-  private @Nullable String inScalar(
-      String value, ColumnType.Scalar source, Type target, int depth) {
+  private @Nullable String inMap(String map, SqlType source, Types.MapType target, int depth) {
+    return first(
+        Stream.of(
+            inList("map_keys(" + map + ")", source.member(0), target.keyType(), depth),
+            inList("map_values(" + map + ")", source.member(1), target.valueType(), depth)));
+  }
+
+  private @Nullable String inMember(String struct, SqlType.Member field, Type target, int depth) {
+    if (target.isMapType()) {
+      return find(member(struct, field), field.type(), target.asMapType().valueType(), depth);
+    }
+    return target.isStructType() ? inField(struct, field, target.asStructType(), depth) : null;
+  }
+
+  private @Nullable String inScalar(String value, SqlType source, Type target, int depth) {
     if (target.isNestedType()) {
       String parsed = SqlTypeNames.of(withTextLeaves(target));
-      return source.name().equals("VARCHAR") || source.name().equals("JSON")
+      return source.kind().equals("VARCHAR") || source.kind().equals("JSON")
           ? find("TRY_CAST(" + value + " AS " + parsed + ")", SqlTypes.parse(parsed), target, depth)
           : null;
     }
     String type =
-        source.name().equals("DECIMAL")
-            ? "DECIMAL(" + source.arguments().getFirst() + "," + source.arguments().getLast() + ")"
-            : source.name();
+        source.kind().equals("DECIMAL")
+            ? "DECIMAL(" + source.numbers().getFirst() + "," + source.numbers().getLast() + ")"
+            : source.kind();
     String condition = type.equals(SqlTypeNames.of(target)) ? null : condition(value, type, target);
     return condition == null ? null : "CASE WHEN " + condition + " THEN " + text(value) + " END";
   }
 
-  private @Nullable String inList(String list, ColumnType source, Type target, int depth) {
+  private @Nullable String inList(String list, SqlType source, Type target, int depth) {
     String element = "weir_element_" + depth;
     String loss = find(element, source, target, depth + 1);
     return loss == null
@@ -134,7 +129,7 @@ enum ValueLoss {
   }
 
   private @Nullable String inField(
-      String struct, ColumnType.Field field, Types.StructType target, int depth) {
+      String struct, SqlType.Member field, Types.StructType target, int depth) {
     Types.NestedField to = target.caseInsensitiveField(field.name());
     if (to != null) {
       return find(member(struct, field), field.type(), to.type(), depth);
@@ -232,7 +227,7 @@ enum ValueLoss {
     return possible.isEmpty() ? null : "coalesce(" + String.join(", ", possible) + ")";
   }
 
-  private static String member(String struct, ColumnType.Field field) {
+  private static String member(String struct, SqlType.Member field) {
     return "struct_extract(" + struct + ", " + SqlText.string(field.name()) + ")";
   }
 

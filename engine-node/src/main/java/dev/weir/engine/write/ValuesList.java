@@ -1,9 +1,9 @@
 package dev.weir.engine.write;
 
 import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.sql.SqlTokens;
-import dev.weir.engine.sql.SqlTokens.Kind;
-import dev.weir.engine.sql.SqlTokens.Token;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,12 +23,12 @@ record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
   /** Null for any other query, including a set operation, and for a malformed list. */
   static @Nullable ValuesList of(SqlSlice query) {
     String sql = query.text();
-    List<Token> tokens = SqlTokens.of(sql, 0, Integer.MAX_VALUE);
+    List<Token> tokens = SqlLexer.tokenize(sql);
     int at = 0;
     while (symbol(sql, tokens, at) == '(') {
       at++;
     }
-    if (at == tokens.size() || !SqlTokens.isWord(sql, tokens.get(at), "VALUES")) {
+    if (at == tokens.size() || !tokens.get(at).isWord("VALUES")) {
       return null;
     }
     List<List<SqlSlice>> rows = new ArrayList<>();
@@ -45,9 +45,7 @@ record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
     }
     boolean combined =
         tokens.subList(at, tokens.size()).stream()
-            .anyMatch(
-                token ->
-                    SET_OPERATORS.stream().anyMatch(word -> SqlTokens.isWord(sql, token, word)));
+            .anyMatch(token -> SET_OPERATORS.stream().anyMatch(word -> token.isWord(word)));
     return rows.isEmpty() || combined ? null : new ValuesList(query, rows);
   }
 

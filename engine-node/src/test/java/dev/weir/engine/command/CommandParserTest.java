@@ -8,7 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.engine.command.TableCommand.CreateTable;
 import dev.weir.engine.command.TableCommand.SortColumn;
-import java.util.List;
+import dev.weir.sql.SqlType;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -59,10 +59,8 @@ class CommandParserTest {
         .extracting(TableCommand.ColumnDefinition::name)
         .containsExactly("id", "price", "tags", "place", "names", "at");
     assertThat(create.columns().getFirst().comment()).isEqualTo("it's the order");
-    assertThat(create.columns().get(1).type())
-        .isEqualTo(new ColumnType.Scalar("DECIMAL", List.of(12, 2)));
-    assertThat(create.columns().get(5).type())
-        .isEqualTo(new ColumnType.Scalar("TIMESTAMP WITH TIME ZONE", List.of()));
+    assertThat(create.columns().get(1).type()).isEqualTo(SqlType.parse("DECIMAL(12, 2)"));
+    assertThat(create.columns().get(5).type()).isEqualTo(SqlType.parse("TIMESTAMP WITH TIME ZONE"));
     assertThat(create.clauses().primaryKey()).containsExactly("id", "at");
     assertThat(create.clauses().sortOrder())
         .containsExactly(new SortColumn("price", true), new SortColumn("id", false));

@@ -2,9 +2,11 @@ package dev.weir.meta.access;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * What a grant is about: everything ({@code *}), a namespace ({@code sales}, {@code sales.eu}) or a
@@ -50,7 +52,12 @@ public record ObjectName(List<String> levels) {
 
   private static int readLevel(String text, int from, StringBuilder level) {
     if (from < text.length() && text.charAt(from) == '"') {
-      return readQuoted(text, from + 1, level);
+      Token quoted = new SqlLexer(text, from).next();
+      if (quoted.kind() != Token.Kind.QUOTED_NAME) {
+        throw malformed(text);
+      }
+      level.append(quoted.value());
+      return quoted.end();
     }
     int end = text.indexOf('.', from);
     int stop = end < 0 ? text.length() : end;
@@ -59,23 +66,6 @@ public record ObjectName(List<String> levels) {
       throw malformed(text);
     }
     return stop;
-  }
-
-  private static int readQuoted(String text, int from, StringBuilder level) {
-    int at = from;
-    while (at < text.length()) {
-      char c = text.charAt(at);
-      if (c != '"') {
-        level.append(c);
-        at++;
-      } else if (at + 1 < text.length() && text.charAt(at + 1) == '"') {
-        level.append('"');
-        at += 2;
-      } else {
-        return at + 1;
-      }
-    }
-    throw malformed(text);
   }
 
   private static WeirException malformed(String text) {
@@ -87,15 +77,7 @@ public record ObjectName(List<String> levels) {
 
   /** The name as {@link #parse} reads it. */
   public String text() {
-    return levels.isEmpty()
-        ? "*"
-        : levels.stream()
-            .map(
-                level ->
-                    level.equals("*") || level.contains(".") || level.contains("\"")
-                        ? '"' + level.replace("\"", "\"\"") + '"'
-                        : level)
-            .collect(Collectors.joining("."));
+    return levels.isEmpty() ? "*" : SqlText.grantObject(levels);
   }
 
   /** Whether a grant on this covers {@code object}: a namespace or a relation in it. */

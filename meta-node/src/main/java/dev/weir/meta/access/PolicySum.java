@@ -2,6 +2,7 @@ package dev.weir.meta.access;
 
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.sql.SqlText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -123,7 +124,7 @@ public final class PolicySum {
       return maskIn(masked.getFirst(), column);
     }
     StringBuilder sql = new StringBuilder("CASE");
-    String quoted = "\"" + column.replace("\"", "\"\"") + "\"";
+    String quoted = SqlText.name(column);
     open.forEach(g -> sql.append(" WHEN (" + g.rowFilter() + ") THEN " + quoted));
     String last = maskIn(masked.getLast(), column);
     for (RoleGrant grant : masked) {

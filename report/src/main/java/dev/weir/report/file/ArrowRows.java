@@ -2,6 +2,7 @@ package dev.weir.report.file;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TimeZones;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,7 +59,7 @@ final class ArrowRows {
         ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator);
         DuckDBConnection engine = start(spill);
         Statement statement = engine.createStatement()) {
-      statement.execute("SET TimeZone = " + ResultFile.quoted(TimeZones.engineName(zone), '\''));
+      statement.execute("SET TimeZone = " + SqlText.string(TimeZones.engineName(zone)));
       List<Field> columns = reader.getVectorSchemaRoot().getSchema().getFields();
       Data.exportArrayStream(allocator, reader, stream);
       engine.registerArrowStream(TABLE, stream);

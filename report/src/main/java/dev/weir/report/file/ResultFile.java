@@ -2,6 +2,7 @@ package dev.weir.report.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +113,7 @@ public final class ResultFile implements AutoCloseable {
       UnaryOperator<String> name,
       String format)
       throws IOException {
-    String target = quoted(path.toString(), '\'');
+    String target = SqlText.string(path.toString());
     scan(
         rows,
         (statement, columns) ->
@@ -143,7 +144,7 @@ public final class ResultFile implements AutoCloseable {
     for (Field column : columns) {
       String place = "c" + places.size();
       places.add(place);
-      values.add(value.apply(column, place) + " AS " + quoted(name.apply(column.getName()), '"'));
+      values.add(value.apply(column, place) + " AS " + SqlText.name(name.apply(column.getName())));
     }
     return "SELECT %s FROM %s AS r(%s)"
         .formatted(String.join(", ", values), ArrowRows.TABLE, String.join(", ", places));
@@ -182,11 +183,6 @@ public final class ResultFile implements AutoCloseable {
 
   private static String text(String place) {
     return "CAST(" + place + " AS VARCHAR)";
-  }
-
-  static String quoted(String text, char quote) {
-    String one = String.valueOf(quote);
-    return one + text.replace(one, one + one) + one;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.weir.report.rows;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.sql.SqlLexer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,10 +52,10 @@ public final class RowCounter {
   }
 
   private static String withoutTerminator(String sql) {
-    int end = sql.length();
-    while (end > 0 && (sql.charAt(end - 1) == ';' || Character.isWhitespace(sql.charAt(end - 1)))) {
-      end--;
-    }
-    return sql.substring(0, end);
+    return SqlLexer.tokenize(sql).reversed().stream()
+        .filter(token -> !token.isSymbol(';'))
+        .findFirst()
+        .map(last -> sql.substring(0, last.end()))
+        .orElse("");
   }
 }

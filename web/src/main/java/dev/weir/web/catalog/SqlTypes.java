@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.sql.SqlText;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -34,7 +35,7 @@ final class SqlTypes {
           "MAP(" + of(type.asMapType().keyType()) + ", " + of(type.asMapType().valueType()) + ")";
       case STRUCT ->
           type.asStructType().fields().stream()
-              .map(field -> '"' + field.name().replace("\"", "\"\"") + "\" " + of(field.type()))
+              .map(field -> SqlText.name(field.name()) + " " + of(field.type()))
               .collect(Collectors.joining(", ", "STRUCT(", ")"));
       default -> type.toString().toUpperCase(java.util.Locale.ROOT);
     };

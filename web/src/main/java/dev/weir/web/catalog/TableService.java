@@ -11,6 +11,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.database.ContentKind;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.sql.SqlText;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.FileEntry;
 import dev.weir.web.api.SnapshotEntry;
@@ -21,7 +22,6 @@ import dev.weir.web.content.ObjectLabel;
 import dev.weir.web.content.VisitLog;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.rows.RowsEncoder;
-import dev.weir.web.sql.Identifiers;
 import java.util.List;
 import org.apache.iceberg.Table;
 import org.jspecify.annotations.Nullable;
@@ -136,11 +136,11 @@ public final class TableService {
 
   /** Drops it as SQL does, whatever uses it. The gateway audits the statement. */
   public void drop(Caller caller, Droppable wanted) {
-    String table = Identifiers.quoteRelation(wanted.namespace(), wanted.name());
+    String table = SqlText.table(wanted.namespace(), wanted.name());
     String sql =
         wanted.column() == null
             ? "DROP TABLE " + table
-            : "ALTER TABLE " + table + " DROP COLUMN " + Identifiers.quote(wanted.column());
+            : "ALTER TABLE " + table + " DROP COLUMN " + SqlText.name(wanted.column());
     var unused = gateway.run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST)));
   }
 
@@ -184,10 +184,7 @@ public final class TableService {
     checkLimit(limit);
     VisibleRelation relation = catalog.load(caller, namespace, name).relation();
     String sql =
-        "SELECT * FROM "
-            + Identifiers.quoteRelation(relation.namespace(), relation.name())
-            + " LIMIT "
-            + limit;
+        "SELECT * FROM " + SqlText.table(relation.namespace(), relation.name()) + " LIMIT " + limit;
     return RowsEncoder.encode(
         gateway.run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST))), limit);
   }

@@ -3,7 +3,7 @@ package dev.weir.web.dashboard;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterTarget;
 import dev.weir.crds.dashboard.FilterType;
-import dev.weir.web.sql.Identifiers;
+import dev.weir.sql.SqlText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +19,8 @@ record FilterOptionQuery(String sql, List<@Nullable Object> parameters) {
   static FilterOptionQuery of(Filter filter, String namespace, String text, int limit) {
     FilterTarget target = filter.targets().getFirst();
     TargetName table = TargetName.of(target.table(), namespace);
-    String relation = Identifiers.quoteRelation(table.namespace(), table.name());
-    String column = Identifiers.quote(target.column());
+    String relation = SqlText.table(table.namespace(), table.name());
+    String column = SqlText.name(target.column());
     return filter.type() == FilterType.VALUES
         ? values(column, relation, text, limit)
         : new FilterOptionQuery(

@@ -3,11 +3,13 @@ package dev.weir.web.remote;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Translates failed gateway calls, including transport errors such as RST_STREAM. */
 final class GatewayFailures {
@@ -19,18 +21,31 @@ final class GatewayFailures {
           Status.Code.INTERNAL,
           Status.Code.UNKNOWN);
 
-  /** A read-only first keyword, after any whitespace, parentheses and comments. */
-  private static final Pattern READ_ONLY =
-      Pattern.compile(
-          "(?is)(?>[\\s(;]+|--[^\\n]*|/\\*(?:[^*/]++|\\*(?!/)|/(?!\\*))*+\\*/)*+"
-              + "(SELECT|WITH|FROM|VALUES|TABLE|PIVOT|UNPIVOT|SUMMARIZE|EXPLAIN|SHOW|DESCRIBE|DESC)"
-              + "\\b");
+  private static final List<String> READ_ONLY_KEYWORDS =
+      List.of(
+          "SELECT",
+          "WITH",
+          "FROM",
+          "VALUES",
+          "TABLE",
+          "PIVOT",
+          "UNPIVOT",
+          "SUMMARIZE",
+          "EXPLAIN",
+          "SHOW",
+          "DESCRIBE",
+          "DESC");
 
   private GatewayFailures() {}
 
   /** Whether the statement certainly changes nothing. */
   static boolean isReadOnly(String sql) {
-    return READ_ONLY.matcher(sql).lookingAt();
+    SqlLexer lexer = new SqlLexer(sql);
+    Token first = lexer.next();
+    while (first.isSymbol('(') || first.isSymbol(';')) {
+      first = lexer.next();
+    }
+    return READ_ONLY_KEYWORDS.stream().anyMatch(first::isWord);
   }
 
   /**

@@ -12,16 +12,14 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
+import dev.weir.sql.SqlText;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.Owners;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
@@ -56,10 +54,7 @@ public final class UpkeepRunner implements JobHandler {
   public String run(JobRun run) throws InterruptedException {
     Job job = run.job();
     TableIdentifier name = name(job.arguments());
-    String quoted =
-        Stream.concat(Arrays.stream(name.namespace().levels()), Stream.of(name.name()))
-            .map(level -> '"' + level.replace("\"", "\"\"") + '"')
-            .collect(Collectors.joining("."));
+    String quoted = SqlText.table(name.namespace().levels(), name.name());
     run.progress(-1, "makes large files of small ones");
     optimize("OPTIMIZE TABLE " + quoted, run);
     run.progress(-1, "forgets old snapshots");

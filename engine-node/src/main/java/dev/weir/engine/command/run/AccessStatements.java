@@ -20,6 +20,7 @@ import dev.weir.engine.query.QueryContext;
 import dev.weir.engine.write.MetaCalls;
 import dev.weir.engine.write.NearestName;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -148,7 +149,7 @@ final class AccessStatements {
       return "*";
     }
     if (!change.objectIsTable()) {
-      return TableAccess.grantObject(levels);
+      return SqlText.grantObject(levels);
     }
     TableIdentifier name = TableIdentifier.of(levels.toArray(String[]::new));
     TableIdentifier full =
@@ -160,7 +161,7 @@ final class AccessStatements {
                 .orElseGet(() -> TableAccess.qualified(name, context));
     List<String> object = new ArrayList<>(List.of(full.namespace().levels()));
     object.add(full.name());
-    return TableAccess.grantObject(object);
+    return SqlText.grantObject(object);
   }
 
   private CommandResult changeMembership(AccessCommand.ChangeMembership change, Caller caller) {

@@ -1,7 +1,7 @@
 package dev.weir.engine.command.run;
 
-import dev.weir.engine.sql.SqlText;
 import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

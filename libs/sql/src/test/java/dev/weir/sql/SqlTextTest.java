@@ -1,4 +1,4 @@
-package dev.weir.web.sql;
+package dev.weir.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import java.sql.Statement;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class IdentifiersTest {
+class SqlTextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -29,7 +29,7 @@ class IdentifiersTest {
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = connection.createStatement()) {
       // Given a schema, a table and a column of that name
-      String quoted = Identifiers.quote(name);
+      String quoted = SqlText.name(name);
       statement.execute("CREATE SCHEMA " + quoted);
       statement.execute("CREATE TABLE " + quoted + "." + quoted + " AS SELECT 1 AS " + quoted);
 

@@ -1,0 +1,69 @@
+package dev.weir.sql;
+
+import java.util.List;
+
+/**
+ * The syntax tree of a SQL type name. Aliases are not resolved. Immutable.
+ *
+ * @param name the complete name, such as {@code DECIMAL(12,2)[]}
+ * @param kind the name without arguments, in upper case with single spaces: {@code DECIMAL}, {@code
+ *     TIME WITH TIME ZONE}, {@code STRUCT}; {@code LIST} for {@code T[]}, {@code ARRAY} for {@code
+ *     T[3]}
+ * @param numbers precision and scale, or a length
+ * @param members the fields of STRUCT and UNION, key and value of MAP, or the element of LIST and
+ *     ARRAY
+ */
+public record SqlType(String name, String kind, List<Integer> numbers, List<Member> members) {
+
+  /** A component of a nested type. The name is empty for elements and unnamed fields. */
+  public record Member(String name, SqlType type) {}
+
+  /** A type inside a statement, and the offset after its last token. */
+  public record Declaration(SqlType type, int end) {}
+
+  /** Copies the lists. */
+  public SqlType {
+    numbers = List.copyOf(numbers);
+    members = List.copyOf(members);
+  }
+
+  /**
+   * Parses a type name that DuckDB printed. Never fails, because extensions and new releases add
+   * types: unknown arguments are skipped, and an unparsable name becomes its own kind.
+   */
+  public static SqlType parseLenient(String name) {
+    try {
+      return new TypeParser(name, 0, true).readAll();
+    } catch (SqlSyntaxException e) {
+      return new SqlType(name, name, List.of(), List.of());
+    }
+  }
+
+  /**
+   * Parses a type name that a column can be declared with.
+   *
+   * @throws SqlSyntaxException if {@code name} is not exactly one type
+   */
+  public static SqlType parse(String name) {
+    return new TypeParser(name, 0, false).readAll();
+  }
+
+  /**
+   * Parses the type that starts at {@code offset} of a statement.
+   *
+   * @throws SqlSyntaxException if there is none
+   */
+  public static Declaration parseAt(String sql, int offset) {
+    return new TypeParser(sql, offset, false).readDeclaration();
+  }
+
+  /** The type of a member. */
+  public SqlType member(int index) {
+    return members.get(index).type();
+  }
+
+  /** Whether this is {@code T[]} or {@code T[n]}. */
+  public boolean isList() {
+    return !members.isEmpty() && (kind.equals("LIST") || kind.equals("ARRAY"));
+  }
+}

@@ -1,0 +1,129 @@
+package dev.weir.sql;
+
+/**
+ * A token of SQL text. It refers to its source instead of copying from it, because a VALUES list
+ * can have millions of tokens. Immutable.
+ *
+ * @param source the complete SQL text
+ * @param start offset of the first UTF-16 unit
+ * @param end offset after the last UTF-16 unit
+ */
+public record Token(Kind kind, String source, int start, int end) {
+
+  /** The lexical category of a token. */
+  public enum Kind {
+    /** A keyword or an unquoted identifier. */
+    WORD,
+    /** An identifier in double quotes or backticks. */
+    QUOTED_NAME,
+    /** {@code 'text'}, {@code E'text'} or {@code $tag$text$tag$}. */
+    STRING,
+    NUMBER,
+    /** {@code ?}, {@code ?1}, {@code $1} or {@code $name}. */
+    PARAMETER,
+    /** A single character of punctuation or of an operator. */
+    SYMBOL,
+    COMMENT,
+    /** An unclosed string, quoted identifier or block comment; it extends to the end. */
+    UNTERMINATED,
+    END
+  }
+
+  /** The token as written. */
+  public String text() {
+    return source.substring(start, end);
+  }
+
+  /**
+   * The content of a string or quoted identifier with its escapes resolved; the text of any other
+   * token.
+   *
+   * @throws SqlSyntaxException if the escapes of an E-string do not form valid text
+   */
+  public String value() {
+    if (kind != Kind.STRING && kind != Kind.QUOTED_NAME) {
+      return text();
+    }
+    if (isEscapeString()) {
+      return EscapeStrings.decode(this);
+    }
+    char quote = source.charAt(start);
+    if (quote == '$') {
+      int delimiterLength = dollarDelimiter().length();
+      return source.substring(start + delimiterLength, end - delimiterLength);
+    }
+    String single = String.valueOf(quote);
+    return source.substring(start + 1, end - 1).replace(single + single, single);
+  }
+
+  /** Whether this is the unquoted {@code word}, ignoring case. */
+  public boolean isWord(String word) {
+    return kind == Kind.WORD
+        && end - start == word.length()
+        && source.regionMatches(true, start, word, 0, word.length());
+  }
+
+  /** Whether this is the given punctuation or operator character. */
+  public boolean isSymbol(char symbol) {
+    return kind == Kind.SYMBOL && source.charAt(start) == symbol;
+  }
+
+  /** Whether this can be an identifier. */
+  public boolean isName() {
+    return kind == Kind.WORD || kind == Kind.QUOTED_NAME;
+  }
+
+  /** The number of UTF-16 units to mark in an error; at least 1, also for {@link Kind#END}. */
+  public int length() {
+    return Math.max(1, end - start);
+  }
+
+  /**
+   * Returns this token if it is well-formed.
+   *
+   * @throws SqlSyntaxException if it is unterminated or has invalid escapes
+   */
+  public Token validate() {
+    if (kind == Kind.UNTERMINATED) {
+      throw switch (source.charAt(start)) {
+        case '/' -> unclosed("the comment is not closed", 2, "*/");
+        case '"', '`' ->
+            unclosed("the quoted name is not closed", 1, source.substring(start, start + 1));
+        case '$' ->
+            unclosed("the text is not closed", dollarDelimiter().length(), dollarDelimiter());
+        default -> unclosed("the text is not closed", isEscapeString() ? 2 : 1, "'");
+      };
+    }
+    if (kind == Kind.STRING && isEscapeString()) {
+      String unused = EscapeStrings.decode(this);
+    }
+    return this;
+  }
+
+  /** The error of a parser that finds this token instead of {@code expected}. */
+  public SqlSyntaxException unexpected(String expected) {
+    String found = kind == Kind.END ? "the statement ended" : "found " + shortened(text());
+    return new SqlSyntaxException("expected " + expected + ", " + found, null, start, length());
+  }
+
+  @Override
+  public String toString() {
+    return kind + " " + shortened(text());
+  }
+
+  private boolean isEscapeString() {
+    return source.charAt(start) == 'e' || source.charAt(start) == 'E';
+  }
+
+  private String dollarDelimiter() {
+    return source.substring(start, source.indexOf('$', start + 1) + 1);
+  }
+
+  private SqlSyntaxException unclosed(String message, int openerLength, String closer) {
+    return new SqlSyntaxException(message, "Close it with " + closer + ".", start, openerLength);
+  }
+
+  private static String shortened(String text) {
+    return text.length() <= 40 ? text : text.substring(0, 40) + "…";
+  }
+}
