@@ -5,6 +5,7 @@ import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.part.PartToken;
 import dev.weir.engine.compute.ComputeDoor;
 import dev.weir.engine.compute.NodeDisks;
 import dev.weir.engine.compute.OwnTables;
@@ -13,7 +14,6 @@ import dev.weir.engine.resolve.NoRelations;
 import dev.weir.engine.warm.TableWarmer;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
-import java.util.function.Supplier;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +38,14 @@ public final class ComputeNode implements AutoCloseable {
    * @param store where the tables are
    * @param io the same for Iceberg
    * @param meta where the node says that it lives
-   * @param token of the parts of the warehouse; asked for with every call
+   * @param token of the parts of the warehouse
    * @param metrics where the node's metrics are shown
    */
   public record Surroundings(
       ObjectStore store,
       FileIO io,
       MetaServiceBlockingStub meta,
-      Supplier<String> token,
+      PartToken token,
       CollectorRegistry metrics) {}
 
   /**

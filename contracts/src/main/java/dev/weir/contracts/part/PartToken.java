@@ -51,6 +51,11 @@ public final class PartToken {
     return new PartToken(trimmed);
   }
 
+  /** The value of the header that carries the token over HTTP. */
+  public String authorization() {
+    return header;
+  }
+
   /** Whether an {@code authorization} header proves it. Takes as long for every wrong one. */
   public boolean isProvedBy(String authorization) {
     return MessageDigest.isEqual(

@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.part.KeepAlive;
 import dev.weir.contracts.part.PartTls;
+import dev.weir.contracts.part.PartToken;
 import dev.weir.engine.duck.DuckSessions;
 import dev.weir.engine.gateway.StatementRunner;
 import dev.weir.engine.sql.ParsedStatement;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The door of a compute node for gateways, and the lease by which they find it. Thread-safe. */
@@ -48,7 +48,7 @@ public final class ComputeDoor implements AutoCloseable {
    * @param runner runs them; closed with the door
    * @param files some bytes of a data file, for other nodes; null when they are not all here
    * @param meta where the lease is renewed
-   * @param token of the parts of the warehouse; asked for with every call
+   * @param token of the parts of the warehouse
    * @throws WeirException PORT_IN_USE
    */
   public static ComputeDoor open(
@@ -59,7 +59,7 @@ public final class ComputeDoor implements AutoCloseable {
       StatementRunner runner,
       Function<FileRange, byte @Nullable []> files,
       MetaServiceBlockingStub meta,
-      Supplier<String> token) {
+      PartToken token) {
     ComputeEndpoint endpoint = new ComputeEndpoint(engine, parser, sessions, runner, files);
     try {
       Server server =
@@ -70,7 +70,7 @@ public final class ComputeDoor implements AutoCloseable {
               .directExecutor()
               .maxInboundMessageSize(TASK_BYTES_MAX)
               .permitKeepAliveTime(KeepAlive.PERMITTED_EVERY.toSeconds(), TimeUnit.SECONDS)
-              .addService(ServerInterceptors.intercept(endpoint, new PartsToken(token)))
+              .addService(ServerInterceptors.intercept(endpoint, token.onServer()))
               .build()
               .start();
       NodeLease lease =

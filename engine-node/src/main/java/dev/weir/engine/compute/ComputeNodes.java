@@ -6,6 +6,7 @@ import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.part.PartToken;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.util.HashMap;
@@ -70,8 +71,7 @@ final class ComputeNodes implements AutoCloseable {
     }
 
     ComputeServiceBlockingStub stub() {
-      return ComputeServiceGrpc.newBlockingStub(known.channel)
-          .withCallCredentials(token.credentials());
+      return ComputeServiceGrpc.newBlockingStub(known.channel).withInterceptors(token.onCalls());
     }
 
     /** A call found the node gone, or leaving. */
@@ -94,7 +94,7 @@ final class ComputeNodes implements AutoCloseable {
   private final MetaServiceBlockingStub meta;
   private final String cluster;
   private final NodeAccess access;
-  private final PartsToken token;
+  private final PartToken token;
   private final ReentrantLock refreshing = new ReentrantLock();
   private final Map<String, Known> nodes = new LinkedHashMap<>();
   private volatile int accepting;
@@ -105,7 +105,7 @@ final class ComputeNodes implements AutoCloseable {
     this.meta = meta;
     this.cluster = cluster;
     this.access = access;
-    this.token = new PartsToken(access.token());
+    this.token = access.token();
   }
 
   /** Nodes that take queries, as far as is known. Never blocks. */

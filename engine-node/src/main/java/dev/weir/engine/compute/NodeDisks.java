@@ -6,12 +6,12 @@ import dev.weir.contracts.engine.v1.ComputeServiceGrpc;
 import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.part.PartTls;
+import dev.weir.contracts.part.PartToken;
 import dev.weir.engine.files.Neighbours;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Data files on the disks of the other nodes of a cluster. Thread-safe. */
@@ -22,7 +22,7 @@ public final class NodeDisks implements Neighbours, AutoCloseable {
   /** The object store has them, too, and seldom takes longer. */
   private static final long ANSWERED_WITHIN_MILLIS = 500;
 
-  private final PartsToken token;
+  private final PartToken token;
   private final @Nullable PartTls tls;
   private final Cache<Neighbour, ManagedChannel> channels =
       Caffeine.newBuilder()
@@ -33,11 +33,11 @@ public final class NodeDisks implements Neighbours, AutoCloseable {
           .build();
 
   /**
-   * @param token of the parts of the warehouse; asked for with every call
+   * @param token of the parts of the warehouse
    * @param tls of both ends; null: plaintext
    */
-  public NodeDisks(Supplier<String> token, @Nullable PartTls tls) {
-    this.token = new PartsToken(token);
+  public NodeDisks(PartToken token, @Nullable PartTls tls) {
+    this.token = token;
     this.tls = tls;
   }
 
@@ -49,7 +49,7 @@ public final class NodeDisks implements Neighbours, AutoCloseable {
             node -> NodeChannels.open(node.getHost(), node.getPort(), tls, node.getName()));
     try {
       return ComputeServiceGrpc.newBlockingStub(channel)
-          .withCallCredentials(token.credentials())
+          .withInterceptors(token.onCalls())
           .withDeadlineAfter(ANSWERED_WITHIN_MILLIS, TimeUnit.MILLISECONDS)
           .readFile(wanted)
           .getBytes()

@@ -129,13 +129,15 @@ public final class PodProcess implements ProcessParts {
   }
 
   private EngineNode startRemoteEngine(EngineConfig config, EngineNode.Surroundings surroundings) {
-    String secret = settings.componentSecret();
+
     GatewayNode node =
         GatewayNode.start(
             config,
             surroundings,
             new NodeAccess(
-                () -> secret, transports.tls(), settings.config().compute().name().orElse("")),
+                transports.token(),
+                transports.tls(),
+                settings.config().compute().name().orElse("")),
             name ->
                 name.equals(config.cluster())
                     || settings
@@ -150,7 +152,7 @@ public final class PodProcess implements ProcessParts {
   private void startCompute(CollectorRegistry metrics) {
     ServerConfig config = settings.config();
     ObjectStore store = transports.awaitStore();
-    String secret = settings.componentSecret();
+
     // A restarted container is a new node: the queries of the previous one are gone.
     String id = config.pod().orElseThrow() + "-" + UUID.randomUUID().toString().substring(0, 8);
     ComputeNode node =
@@ -163,7 +165,7 @@ public final class PodProcess implements ProcessParts {
                     config.cache().strategy().orElse(CacheStrategy.LOAD_ON_DEMAND),
                     transports.tls()),
                 new ComputeNode.Surroundings(
-                    store, new ObjectStoreFileIO(store), meta(), () -> secret, metrics)));
+                    store, new ObjectStoreFileIO(store), meta(), transports.token(), metrics)));
     checks.add(() -> new PartStatus("compute", node.port() > 0, node.running() + " queries run"));
   }
 

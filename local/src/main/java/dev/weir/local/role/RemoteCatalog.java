@@ -39,7 +39,9 @@ final class RemoteCatalog {
     properties.put(CatalogProperties.URI, url + "/iceberg");
     properties.put(AuthProperties.AUTH_TYPE, AuthProperties.AUTH_TYPE_NONE);
     properties.put("header.Authorization", "Bearer " + settings.adminToken());
-    properties.put("header." + PartToken.HTTP_HEADER, "Bearer " + settings.componentSecret());
+    properties.put(
+        "header." + PartToken.HTTP_HEADER,
+        PartToken.of(settings.componentSecret()).authorization());
     properties.put("rest.client.connection-timeout-ms", CONNECT_MILLIS);
     properties.put("rest.client.socket-timeout-ms", ANSWER_MILLIS);
     properties.put(CatalogProperties.FILE_IO_IMPL, ObjectStoreFileIO.class.getName());

@@ -350,7 +350,7 @@ class ClusterLifeIT {
 
   @Test
   void shouldRefuseWhoDoesNotKnowTheToken() throws Exception {
-    ComputeNode node = cluster.compute("stranger", "another-token");
+    ComputeNode node = cluster.compute("stranger", "token-of-another-warehouse-in-a-test");
     nodes.add(node);
 
     WeirException refused = failure(() -> cluster.run("SELECT 1"));
@@ -360,7 +360,7 @@ class ClusterLifeIT {
     assertUnauthenticated(node.port(), null);
     assertUnauthenticated(node.port(), "Bearer ");
     assertUnauthenticated(node.port(), "Bearer another-toke");
-    assertUnauthenticated(node.port(), "another-token");
+    assertUnauthenticated(node.port(), "token-of-another-warehouse-in-a-test");
   }
 
   private static void assertUnauthenticated(int port, String authorization) {

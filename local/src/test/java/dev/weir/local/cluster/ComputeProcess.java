@@ -2,6 +2,7 @@ package dev.weir.local.cluster;
 
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.part.PartToken;
 import dev.weir.engine.ComputeNode;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
@@ -60,7 +61,7 @@ public final class ComputeProcess {
                     NettyChannelBuilder.forAddress("127.0.0.1", Integer.parseInt(arguments[5]))
                         .usePlaintext()
                         .build()),
-                () -> TestingCluster.TOKEN,
+                PartToken.of(TestingCluster.TOKEN),
                 new CollectorRegistry()));
     Thread.currentThread().join();
     node.close();

@@ -11,6 +11,7 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.part.PartToken;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
@@ -57,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestingCluster implements AutoCloseable {
   static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
-  static final String TOKEN = "token-of-the-parts";
+  static final String TOKEN = "token-of-the-components-of-a-test";
   static final int RUNNING_MAX = 4;
   private static final int THREADS = 2;
   private static final long MEMORY = 256L << 20;
@@ -113,7 +114,7 @@ final class TestingCluster implements AutoCloseable {
             GatewayNode.start(
                 config("gateway"),
                 surroundings("gateway", metrics),
-                NodeAccess.plaintext(() -> TOKEN),
+                NodeAccess.plaintext(PartToken.of(TOKEN)),
                 name -> name.equals("other")));
   }
 
@@ -218,7 +219,7 @@ final class TestingCluster implements AutoCloseable {
     return ComputeNode.start(
         config("compute-" + compute.nodeId()),
         compute,
-        new ComputeNode.Surroundings(store, io, meta(), () -> token, registry));
+        new ComputeNode.Surroundings(store, io, meta(), PartToken.of(token), registry));
   }
 
   /** A compute node of another cluster. The caller closes it. */
@@ -226,7 +227,8 @@ final class TestingCluster implements AutoCloseable {
     return ComputeNode.start(
         config("compute-" + id).withCluster(cluster),
         computeConfig(id),
-        new ComputeNode.Surroundings(store, io, meta(), () -> TOKEN, new CollectorRegistry()));
+        new ComputeNode.Surroundings(
+            store, io, meta(), PartToken.of(TOKEN), new CollectorRegistry()));
   }
 
   /** A cluster with generous limits. */
