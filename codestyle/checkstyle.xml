@@ -11,6 +11,10 @@
       <message key="import.control.disallowed" value="{0} is not allowed in this package: see the top of codestyle/import-control.xml"/>
     </module>
     <module name="AvoidStarImport"/>
+    <module name="RegexpSinglelineJava">
+      <property name="format" value="System\.(Logger|getLogger)|io\.quarkus\.logging\."/>
+      <property name="message" value="Log through SLF4J."/>
+    </module>
     <module name="IllegalType"><property name="illegalClassNames" value="java.util.Vector, java.util.Hashtable"/></module>
     <module name="MissingJavadocType"><property name="scope" value="public"/></module>
     <module name="EmptyCatchBlock"><property name="exceptionVariableName" value="expected"/></module>

@@ -17,6 +17,8 @@
   it builds on, then its libraries, each in its own package. Tests are free to use what their pom offers.
 -->
 <import-control pkg="dev.weir">
+  <!-- SLF4J is the only logging API. checkstyle.xml forbids System.Logger, which needs no import. -->
+  <disallow pkg="(java.util.logging|org.jboss.logging|io.quarkus.logging)" regex="true"/>
   <!-- Everywhere: the JDK, and how parts talk, log, count and cache. -->
   <allow pkg="java"/>
   <allow pkg="javax.(crypto|net|security)" regex="true"/>
@@ -209,6 +211,8 @@
     <subpackage name="server">
       <allow pkg="(jakarta|io.(quarkus|smallrye|vertx)|org.eclipse.microprofile)" regex="true"/>
       <allow pkg="org.apache.iceberg"/>
+      <!-- Sets the level of the logging backend before Quarkus does; SLF4J has no API for that. -->
+      <file name="EarlyCompute"><allow pkg="java.util.logging"/></file>
     </subpackage>
   </subpackage>
 

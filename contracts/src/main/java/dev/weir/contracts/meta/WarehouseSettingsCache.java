@@ -8,6 +8,8 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The warehouse's settings, read from meta on demand. While meta is unavailable the last known
@@ -17,7 +19,7 @@ public final class WarehouseSettingsCache {
   /** A change is seen by every {@link #load} that starts this long after it was stored. */
   public static final Duration AGE_MAX = Duration.ofMillis(250);
 
-  private static final System.Logger LOG = System.getLogger(WarehouseSettingsCache.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(WarehouseSettingsCache.class);
   private static final long TIMEOUT_MILLIS = 2_000;
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -83,7 +85,7 @@ public final class WarehouseSettingsCache {
     } catch (StatusRuntimeException e) {
       // UNIMPLEMENTED: a meta node of an earlier release, which stores no settings.
       if (!failing && e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        LOG.log(System.Logger.Level.WARNING, "settings.read_failed status=" + e.getStatus());
+        LOG.warn("settings.read_failed status=" + e.getStatus());
       }
       failing = true;
       expiresNanos = System.nanoTime() + RETRY_NANOS;

@@ -19,6 +19,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The identity that a folder holds, as Kubernetes mounts a Secret with a certificate. The files may
@@ -36,7 +38,7 @@ public final class TlsFolder implements Supplier<TlsIdentity> {
   /** The authorities that are believed. */
   public static final String AUTHORITIES = "ca.crt";
 
-  private static final System.Logger LOG = System.getLogger(TlsFolder.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(TlsFolder.class);
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final byte[] PROOF = "the key belongs to it".getBytes(StandardCharsets.US_ASCII);
 
@@ -84,14 +86,10 @@ public final class TlsFolder implements Supplier<TlsIdentity> {
       if (!now.equals(content)) {
         identity = parse(now);
         content = now;
-        LOG.log(
-            System.Logger.Level.INFO,
-            "tls.renewed until=" + identity.chain().getFirst().getNotAfter().toInstant());
+        LOG.info("tls.renewed until=" + identity.chain().getFirst().getNotAfter().toInstant());
       }
     } catch (IOException | GeneralSecurityException e) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "tls.unusable folder=" + folder + " reason=" + e.getMessage());
+      LOG.warn("tls.unusable folder=" + folder + " reason=" + e.getMessage());
     }
   }
 

@@ -40,6 +40,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * ComputeService over the SQL engine of this node. A query resolves its names by what came with it
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(ComputeEndpoint.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(ComputeEndpoint.class);
   private static final long TELL_EVERY_MILLIS = 200;
   private static final long END_SECONDS = 5;
 
@@ -133,7 +135,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     try {
       bytes = files.apply(wanted);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.ERROR, "compute.lend", e);
+      LOG.error("compute.lend", e);
       bytes = null;
     }
     if (bytes == null) {
@@ -185,7 +187,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     threads.shutdown();
     try {
       if (!threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
-        LOG.log(System.Logger.Level.WARNING, "compute.close queries are cut off");
+        LOG.warn("compute.close queries are cut off");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -265,7 +267,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       if (e instanceof WeirException known) {
         return known;
       }
-      LOG.log(System.Logger.Level.ERROR, "query.defect query=" + task.getQueryId(), e);
+      LOG.error("query.defect query=" + task.getQueryId(), e);
       return new WeirException(
           e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,
           "the query failed inside of Weir: " + e.getClass().getSimpleName(),

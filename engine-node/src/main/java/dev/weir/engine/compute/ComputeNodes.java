@@ -19,10 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The compute nodes of one cluster, as meta lists them and as calls find them. Thread-safe. */
 final class ComputeNodes implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(ComputeNodes.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(ComputeNodes.class);
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long META_MILLIS = 2_000;
 
@@ -80,7 +82,7 @@ final class ComputeNodes implements AutoCloseable {
         known.lostAtMillis = known.said.getRenewedEpochMillis();
         count();
       }
-      LOG.log(System.Logger.Level.WARNING, "compute.lost cluster=" + cluster + " node=" + node);
+      LOG.warn("compute.lost cluster=" + cluster + " node=" + node);
     }
 
     @Override
@@ -146,9 +148,7 @@ final class ComputeNodes implements AutoCloseable {
       take(listed);
     } catch (StatusRuntimeException e) {
       // Nodes that were there a moment ago most likely are; calls find out.
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "compute.list cluster=" + cluster + " status=" + e.getStatus());
+      LOG.warn("compute.list cluster=" + cluster + " status=" + e.getStatus());
     } finally {
       refreshedNanos = System.nanoTime();
     }

@@ -10,10 +10,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tells meta again and again that this node lives. Thread-safe. */
 final class NodeLease implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(NodeLease.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(NodeLease.class);
 
   /** One renewal that is not answered leaves time for another within the lease. */
   private static final int PATIENCE = 3;
@@ -103,9 +105,7 @@ final class NodeLease implements AutoCloseable {
                   RenewNodeRequest.newBuilder().setNode(node).setTtlMillis(ttlMillis).build());
       return true;
     } catch (StatusRuntimeException e) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "lease.renew node=" + config.nodeId() + " status=" + e.getStatus());
+      LOG.warn("lease.renew node=" + config.nodeId() + " status=" + e.getStatus());
       return false;
     }
   }

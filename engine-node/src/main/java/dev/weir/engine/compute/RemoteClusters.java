@@ -16,13 +16,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Clusters of compute nodes, each with a queue of its own. A query of a cluster without nodes waits
  * in its queue until one comes. Thread-safe.
  */
 public final class RemoteClusters implements Clusters {
-  private static final System.Logger LOG = System.getLogger(RemoteClusters.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteClusters.class);
 
   /** How soon queries that wait for a node's coming go to it. */
   private static final long REFRESH_MILLIS = 200;
@@ -103,7 +105,7 @@ public final class RemoteClusters implements Clusters {
           admission.changed();
         } catch (RuntimeException e) {
           // The next round tries again.
-          LOG.log(System.Logger.Level.ERROR, "compute.refresh", e);
+          LOG.error("compute.refresh", e);
         }
       } else if (definitions.isDeleted(remote.cluster().name())
           && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {

@@ -41,10 +41,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The calls of the door. Each call runs on a virtual thread of its own, so it may wait. */
 final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
-  private static final System.Logger LOG = System.getLogger(QueryDoorService.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(QueryDoorService.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long GONE_CHECK_MILLIS = 1_000;
 
@@ -309,7 +311,7 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
     if (e instanceof WeirException known) {
       return known;
     }
-    LOG.log(System.Logger.Level.ERROR, "query_door.defect", e);
+    LOG.error("query_door.defect", e);
     return new WeirException(
         ErrorCode.INTERNAL,
         "the gateway failed: " + e.getClass().getSimpleName(),

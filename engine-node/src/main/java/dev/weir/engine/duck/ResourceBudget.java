@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Enforces {@code spec.limits.memory} and {@code spec.limits.spill}.
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * sum of theirs. Thread-safe.
  */
 final class ResourceBudget {
-  private static final System.Logger LOG = System.getLogger(ResourceBudget.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(ResourceBudget.class);
 
   /** Parsing and describing other statements need some memory too. */
   private static final long MEMORY_BYTES_MIN = 16L << 20;
@@ -122,7 +124,7 @@ final class ResourceBudget {
       statement.execute("SET " + setting + " = '" + bytes + "B'");
       return true;
     } catch (SQLException e) {
-      LOG.log(System.Logger.Level.DEBUG, "budget.not_applied setting=" + setting, e);
+      LOG.debug("budget.not_applied setting=" + setting, e);
       return false;
     }
   }

@@ -25,13 +25,15 @@ import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies of data files on a disk of this machine, each with some of the bytes where they are in the
  * original and holes elsewhere. Thread-safe.
  */
 final class CacheFolder {
-  private static final System.Logger LOG = System.getLogger(CacheFolder.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(CacheFolder.class);
   private static final String ENDING = ".parquet";
 
   /** Changes with the format of the index; another one is deleted like all that is not known. */
@@ -131,7 +133,7 @@ final class CacheFolder {
     } catch (NoSuchFileException none) {
       return null;
     } catch (IOException failure) {
-      LOG.log(System.Logger.Level.WARNING, "file-cache.read path=" + file(copy), failure);
+      LOG.warn("file-cache.read path=" + file(copy), failure);
       return null;
     }
   }
@@ -139,7 +141,7 @@ final class CacheFolder {
   /** Deletes some of a copy's bytes. */
   void delete(Copy copy, List<Range> ranges) {
     if (holes != null && !holes.run(file(copy), ranges)) {
-      LOG.log(System.Logger.Level.WARNING, "file-cache.punch path=" + file(copy));
+      LOG.warn("file-cache.punch path=" + file(copy));
     }
   }
 
@@ -149,7 +151,7 @@ final class CacheFolder {
       Files.deleteIfExists(file(copy));
     } catch (IOException e) {
       // The limit is overstepped by this file until the next start, and queries go on.
-      LOG.log(System.Logger.Level.WARNING, "file-cache.delete path=" + file(copy), e);
+      LOG.warn("file-cache.delete path=" + file(copy), e);
     }
   }
 
@@ -158,7 +160,7 @@ final class CacheFolder {
     try {
       SavedIndex.write(index, entries);
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.WARNING, "file-cache.save the next start begins empty", e);
+      LOG.warn("file-cache.save the next start begins empty", e);
     }
   }
 
@@ -180,7 +182,7 @@ final class CacheFolder {
               }
             });
       } catch (IOException | RuntimeException e) {
-        LOG.log(System.Logger.Level.WARNING, "file-cache.restore the index is damaged", e);
+        LOG.warn("file-cache.restore the index is damaged", e);
       }
     }
     try (Stream<Path> files = Files.list(folder)) {
@@ -192,7 +194,7 @@ final class CacheFolder {
         }
       }
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.WARNING, "file-cache.restore path=" + folder, e);
+      LOG.warn("file-cache.restore path=" + folder, e);
     }
   }
 

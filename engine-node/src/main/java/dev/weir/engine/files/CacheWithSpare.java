@@ -14,13 +14,15 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Data files of a store that is elsewhere: in a cache on a disk of this machine and, for a while
  * after that could not be written, what it lacks in a small one in memory. Thread-safe.
  */
 public final class CacheWithSpare implements FilePlaces, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(CacheWithSpare.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(CacheWithSpare.class);
   private static final Duration DISK_RESTS = Duration.ofMinutes(1);
 
   /** Of the memory that queries may use; the spare takes it beside them. */
@@ -90,7 +92,7 @@ public final class CacheWithSpare implements FilePlaces, AutoCloseable {
       spare = open;
     }
     diskAgain = Instant.now().plus(DISK_RESTS);
-    LOG.log(System.Logger.Level.ERROR, "file-cache.unwritable memory is used for now", reason);
+    LOG.error("file-cache.unwritable memory is used for now", reason);
     return open;
   }
 

@@ -9,6 +9,8 @@ import dev.weir.contracts.error.WeirException;
 import org.apache.arrow.flight.CallStatus;
 import org.apache.arrow.flight.ErrorFlightMetadata;
 import org.apache.arrow.flight.FlightRuntimeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Failures as Flight clients see them. The text says everything, because that is all that most
@@ -16,7 +18,7 @@ import org.apache.arrow.flight.FlightRuntimeException;
  * {@link ErrorBody} as JSON.
  */
 final class FlightErrors {
-  private static final System.Logger LOG = System.getLogger(FlightErrors.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(FlightErrors.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String CODE = "weir-error-code";
   private static final String BODY = "weir-error-bin";
@@ -28,7 +30,7 @@ final class FlightErrors {
       case FlightRuntimeException done -> done;
       case WeirException known -> translate(known);
       default -> {
-        LOG.log(System.Logger.Level.ERROR, "flight.unexpected_failure", failure);
+        LOG.error("flight.unexpected_failure", failure);
         yield translate(
             new WeirException(
                 ErrorCode.INTERNAL,

@@ -14,13 +14,15 @@ import java.util.concurrent.TimeUnit;
 import org.apache.arrow.flight.FlightServer;
 import org.apache.arrow.flight.Location;
 import org.apache.arrow.memory.BufferAllocator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The Flight SQL server of a node. Every call carries a token; results stream from the SQL engine
  * to the client without being kept. Thread-safe.
  */
 public final class FlightSqlDoor implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(FlightSqlDoor.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(FlightSqlDoor.class);
   private static final long CLOSE_MILLIS = 5_000;
 
   private final FlightServer server;
@@ -119,7 +121,7 @@ public final class FlightSqlDoor implements AutoCloseable {
       boolean ended = calls.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       ended &= streams.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       if (!ended) {
-        LOG.log(System.Logger.Level.WARNING, "flight.close calls are cut off");
+        LOG.warn("flight.close calls are cut off");
       }
       awaitBuffers();
     } catch (InterruptedException interrupted) {

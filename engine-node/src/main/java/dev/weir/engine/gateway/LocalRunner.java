@@ -12,10 +12,12 @@ import dev.weir.engine.result.CommandRows;
 import dev.weir.engine.sql.Dialect;
 import java.io.IOException;
 import org.apache.arrow.memory.BufferAllocator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs queries with the SQL engine of this process. */
 public final class LocalRunner implements StatementRunner {
-  private static final System.Logger LOG = System.getLogger(LocalRunner.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(LocalRunner.class);
 
   private final DuckSessions sessions;
   private final BytesRead bytesRead;
@@ -79,7 +81,7 @@ public final class LocalRunner implements StatementRunner {
         if (sink.isUnderWay() || !session.doubtCopies(e) || again) {
           throw e;
         }
-        LOG.log(System.Logger.Level.WARNING, "query.again over the data files themselves", e);
+        LOG.warn("query.again over the data files themselves", e);
         return false;
       } finally {
         watcher.stopper().leaveSession();

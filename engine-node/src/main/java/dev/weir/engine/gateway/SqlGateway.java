@@ -36,13 +36,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The door for SQL of this node. It makes the context of each query, keeps track of it, and leaves
  * its life to {@link QueryLife}.
  */
 public final class SqlGateway implements EngineGateway, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(SqlGateway.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(SqlGateway.class);
   private static final long TELL_EVERY_MILLIS = 100;
   private static final long IDLE_THREAD_SECONDS = 30;
   private static final long CLOSE_SECONDS = 5;
@@ -189,7 +191,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
     } catch (RuntimeException e) {
       // The query has ended all the same.
-      LOG.log(System.Logger.Level.ERROR, "query.not_noted query=" + last.id(), e);
+      LOG.error("query.not_noted query=" + last.id(), e);
     }
   }
 
@@ -241,7 +243,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
               longestMillis(context.request(), query.limits())));
     } catch (Throwable e) {
       // Whatever it is, the query must end and the process must live.
-      LOG.log(System.Logger.Level.ERROR, "query.defect query=" + query.id(), e);
+      LOG.error("query.defect query=" + query.id(), e);
       query.fail(
           new WeirException(
               e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,

@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Snapshot;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Columns that keep being read, in files of the SQL engine's own format on a disk of this machine,
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * a later snapshot from the one before where data files were only added. Thread-safe.
  */
 public final class HotTier implements HotTables, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(HotTier.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(HotTier.class);
 
   /** Snapshots, and tables, of which something is remembered. */
   private static final int KNOWN_MAX = 1_000;
@@ -157,7 +159,7 @@ public final class HotTier implements HotTables, AutoCloseable {
 
     @Override
     public void giveUp() {
-      LOG.log(System.Logger.Level.WARNING, "hot.unusable file=" + entry.database().file());
+      LOG.warn("hot.unusable file=" + entry.database().file());
       synchronized (HotTier.this) {
         closeLater(shelf.retire(entry));
       }
@@ -223,7 +225,7 @@ public final class HotTier implements HotTables, AutoCloseable {
             writeNow(table, columns, former);
           } catch (IOException | RuntimeException e) {
             // Queries go on as before. What was paid is forgotten, so that it is not tried at once.
-            LOG.log(System.Logger.Level.WARNING, "hot.failed table=" + table.name(), e);
+            LOG.warn("hot.failed table=" + table.name(), e);
             forget(table);
           } finally {
             if (former != null) {
@@ -246,8 +248,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     if (made != null && makeRoom(made.bytes())) {
       double seconds = (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1);
       metrics.filled(seconds);
-      LOG.log(
-          System.Logger.Level.INFO,
+      LOG.info(
           "hot.filled table=%s snapshot=%d columns=%d bytes=%d added=%b seconds=%.2f"
               .formatted(
                   table.name(),
@@ -314,7 +315,7 @@ public final class HotTier implements HotTables, AutoCloseable {
       entry.database().close();
     } catch (IOException e) {
       // The limit is overstepped by this file until the next start, and queries go on.
-      LOG.log(System.Logger.Level.WARNING, "hot.close file=" + entry.database().file(), e);
+      LOG.warn("hot.close file=" + entry.database().file(), e);
     }
     synchronized (this) {
       shelf.forget(entry);
@@ -331,7 +332,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     writer.cancel();
     try {
       if (!thread.awaitTermination(CLOSED_WITHIN_SECONDS, TimeUnit.SECONDS)) {
-        LOG.log(System.Logger.Level.WARNING, "hot.close late");
+        LOG.warn("hot.close late");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -31,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.ipc.ArrowStreamReader;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Results in the object store, where the next start of a gateway finds them, and the other gateways
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Whatever is the matter with the store costs a result, never a query. Thread-safe.
  */
 public final class SharedResults implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(SharedResults.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(SharedResults.class);
   private static final String FOLDER = "results/";
 
   /** What others have written is seen as late as that. */
@@ -127,7 +129,7 @@ public final class SharedResults implements AutoCloseable {
       return null;
     } catch (IOException | RuntimeException e) {
       known.remove(name);
-      LOG.log(System.Logger.Level.INFO, "shared-results.read name=" + name, e);
+      LOG.info("shared-results.read name=" + name, e);
       return null;
     }
   }
@@ -182,7 +184,7 @@ public final class SharedResults implements AutoCloseable {
       store.put(folder + name, bytes.toByteArray(), PutCondition.NONE);
     } catch (IOException | RuntimeException e) {
       known.remove(name);
-      LOG.log(System.Logger.Level.INFO, "shared-results.write name=" + name, e);
+      LOG.info("shared-results.write name=" + name, e);
     }
   }
 
@@ -210,7 +212,7 @@ public final class SharedResults implements AutoCloseable {
       known.removeAll(before);
       store.delete(surplus);
     } catch (IOException | RuntimeException e) {
-      LOG.log(System.Logger.Level.INFO, "shared-results.look", e);
+      LOG.info("shared-results.look", e);
     } finally {
       looked.countDown();
     }

@@ -13,10 +13,12 @@ import dev.weir.contracts.query.QueryStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Uploads beside the gateway of this process: the body waits in a file for its COPY. */
 public final class LocalUploads implements FileUploads {
-  private static final System.Logger LOG = System.getLogger(LocalUploads.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(LocalUploads.class);
 
   private final QueryGateway gateway;
   private final UploadFolder uploads;
@@ -100,7 +102,7 @@ public final class LocalUploads implements FileUploads {
     try {
       uploads.discard(upload);
     } catch (IOException left) {
-      LOG.log(System.Logger.Level.WARNING, "upload.not_deleted id=" + upload.id(), left);
+      LOG.warn("upload.not_deleted id=" + upload.id(), left);
     }
   }
 }

@@ -17,13 +17,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Looks again and again which tables there are and whether they have changed, and brings those to a
  * node's disk whose queries come to it. Closing it stops that.
  */
 public final class TableWarmer implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(TableWarmer.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(TableWarmer.class);
   private static final long EVERY_MILLIS = 3_000;
   private static final long META_MILLIS = 5_000;
 
@@ -82,9 +84,9 @@ public final class TableWarmer implements AutoCloseable {
       }
       brought = now;
     } catch (StatusRuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "warm.look status=" + e.getStatus());
+      LOG.warn("warm.look status=" + e.getStatus());
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "warm.look failed", e);
+      LOG.warn("warm.look failed", e);
     }
   }
 
@@ -94,12 +96,11 @@ public final class TableWarmer implements AutoCloseable {
     }
     try {
       boolean whole = load.run(table, strategy == CacheStrategy.LOAD_ALL);
-      LOG.log(
-          System.Logger.Level.INFO,
+      LOG.info(
           "warm.table uuid=" + table.getUuid() + (whole ? "" : " cut short: the cache is full"));
     } catch (WeirException e) {
       // Queries meet the same failure, and say what it is about.
-      LOG.log(System.Logger.Level.WARNING, "warm.table uuid=" + table.getUuid(), e);
+      LOG.warn("warm.table uuid=" + table.getUuid(), e);
     }
   }
 

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The files that a COPY names, as local files until this is closed. Not thread-safe. */
 final class CopyFiles implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(CopyFiles.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(CopyFiles.class);
 
   private final UploadFolder uploads;
   private final BucketObjects bucket;
@@ -48,7 +50,7 @@ final class CopyFiles implements AutoCloseable {
       try {
         uploads.discard(copy);
       } catch (IOException left) {
-        LOG.log(System.Logger.Level.WARNING, "upload.not_deleted id=" + copy.id(), left);
+        LOG.warn("upload.not_deleted id=" + copy.id(), left);
       }
     }
   }

@@ -22,6 +22,8 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.io.CloseableIterable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Removes what processes that were killed have left: files in the making, and data files beside a
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * writer is ever touched. Not thread-safe.
  */
 final class OrphanSweep {
-  private static final System.Logger LOG = System.getLogger(OrphanSweep.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
 
   private final ObjectStore store;
   private final Catalog catalog;
@@ -63,7 +65,7 @@ final class OrphanSweep {
               Staging.deleteFolder(work);
             } catch (RuntimeException unreadable) {
               // A table that cannot be read may have the files: they stay for a later start.
-              LOG.log(System.Logger.Level.WARNING, "sweep.postponed work=" + work, unreadable);
+              LOG.warn("sweep.postponed work=" + work, unreadable);
               all = false;
             }
           }

@@ -9,6 +9,8 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets another member lead before the leader goes (leadership transfer, Ongaro 2014, section 3.10):
@@ -16,7 +18,7 @@ import org.apache.ratis.server.RaftServer;
  * missed for a second.
  */
 final class HandOver {
-  private static final System.Logger LOG = System.getLogger(HandOver.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
 
   /** For one member; one that takes longer will not do. */
   private static final long MILLIS_MAX = 2_000;
@@ -59,11 +61,11 @@ final class HandOver {
     try {
       boolean done = server.transferLeadership(request).isSuccess();
       if (done) {
-        LOG.log(System.Logger.Level.INFO, "leadership is handed over to {0}", follower);
+        LOG.info("leadership is handed over to {}", follower);
       }
       return done;
     } catch (IOException refused) {
-      LOG.log(System.Logger.Level.DEBUG, "leadership is not handed over to " + follower, refused);
+      LOG.debug("leadership is not handed over to " + follower, refused);
       return false;
     }
   }

@@ -18,10 +18,12 @@ import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A query that a gateway in another process knows. */
 final class RemoteQuery implements QueryHandle {
-  private static final System.Logger LOG = System.getLogger(RemoteQuery.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteQuery.class);
 
   /**
    * For so long, what a gateway has said is how the query is now: whoever found it need not ask.
@@ -131,7 +133,7 @@ final class RemoteQuery implements QueryHandle {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (WeirException e) {
-      LOG.log(System.Logger.Level.WARNING, "query.follow query=" + id, e);
+      LOG.warn("query.follow query=" + id, e);
       listener.accept(LostQuery.of(last.status(), e));
     }
   }

@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The index that all web servers share. It is looked after every few seconds, so that searches do
  * not wait for a server that does not answer. Thread-safe.
  */
 public final class SharedIndex implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(SharedIndex.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(SharedIndex.class);
   private static final long LOOK_SECONDS = 5;
   private static final String TENANT = "default";
 
@@ -59,9 +62,8 @@ public final class SharedIndex implements AutoCloseable {
   private void become(State now) {
     if (!now.equals(state)) {
       state = now;
-      LOG.log(
-          now.answers() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
-          "search.server answers=" + now.answers() + " detail=" + now.detail());
+      LOG.atLevel(now.answers() ? Level.INFO : Level.WARN)
+          .log("search.server answers=" + now.answers() + " detail=" + now.detail());
     }
   }
 

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Updates the columns of external tables in the catalog before a statement is bound to them.
@@ -33,7 +35,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
  * verifies the columns again and refuses rows of a stale schema. Thread-safe.
  */
 final class ColumnRefresher {
-  private static final System.Logger LOG = System.getLogger(ColumnRefresher.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(ColumnRefresher.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** How long a slow connection is skipped, so that not every statement waits for it twice. */
@@ -73,11 +75,7 @@ final class ColumnRefresher {
                 () -> ConnectionStatements.put(catalogs.views(service), name, columns));
           } catch (WeirException e) {
             // Usually a concurrent statement has just committed the same columns.
-            LOG.log(
-                System.Logger.Level.INFO,
-                "connection.refresh_failed table={0} code={1}",
-                name,
-                e.code());
+            LOG.info("connection.refresh_failed table={} code={}", name, e.code());
           }
         });
     return !stale.isEmpty();
