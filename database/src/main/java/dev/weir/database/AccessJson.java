@@ -1,16 +1,14 @@
 package dev.weir.database;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /** {@link OutputAccess} in a column of the metadata DB. */
 final class AccessJson {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private AccessJson() {}
 

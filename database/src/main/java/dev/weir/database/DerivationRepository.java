@@ -3,6 +3,7 @@ package dev.weir.database;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.contracts.query.TableUse;
@@ -27,7 +28,7 @@ public final class DerivationRepository {
   static final int DERIVATIONS_MAX = 50_000;
 
   private static final int NAME_MAX = 600;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String SELECT =
       "SELECT target, source, column_map, statement, principal, made_at FROM derivation"
           + " WHERE tenant = ?";

@@ -2,6 +2,7 @@ package dev.weir.database;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +25,7 @@ public final class RunDocument {
   /** Of all cells together. */
   private static final int BYTES_MAX = 8 << 20;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final StringWriter text = new StringWriter();
   private final JsonGenerator json;

@@ -1,21 +1,19 @@
 package dev.weir.queue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /** Failures of jobs as they are stored, and the one that no worker is there to tell. Pure. */
 public final class JobFailures {
   // A newer version may say more about a failure.
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private JobFailures() {}
 

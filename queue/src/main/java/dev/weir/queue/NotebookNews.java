@@ -3,6 +3,7 @@ package dev.weir.queue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.CellProgress;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NotebookNews {
   private static final Logger LOG = LoggerFactory.getLogger(NotebookNews.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final Topics topics;
   private final String sender = UUID.randomUUID().toString();

@@ -1,7 +1,7 @@
 package dev.weir.bench.data;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,10 +83,9 @@ public final class TpcdsData {
   /** The 99 queries by their names. */
   public static Map<String, String> queries(Path folder) throws IOException {
     Map<String, String> queries =
-        new ObjectMapper()
-            .readValue(
-                Files.readAllBytes(folder.resolve(QUERIES)),
-                new TypeReference<LinkedHashMap<String, String>>() {});
+        JsonMappers.STRICT.readValue(
+            Files.readAllBytes(folder.resolve(QUERIES)),
+            new TypeReference<LinkedHashMap<String, String>>() {});
     queries.replaceAll(
         (name, text) ->
             // One calls a table AT, which has become a word of SQL since.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.bench.data.Cache;
 import dev.weir.bench.data.Venv;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Parquet files. Not thread-safe.
  */
 public final class PythonPeer implements AutoCloseable {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** The engines that there are, by the names that {@code peers.py} knows, with their packages. */
   public static final Map<String, List<String>> PACKAGES =

@@ -3,6 +3,7 @@ package dev.weir.bench.weir;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.bench.data.Tool;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * command as a user would. Not thread-safe.
  */
 public final class WeirProcess implements AutoCloseable {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int UP_SECONDS_MAX = 300;
   private static final int DOWN_SECONDS_MAX = 60;
   private static final int CACHE_SECONDS_MAX = 300;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.table.LoadLocation.NpmFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,7 @@ public final class NpmRegistry {
   private static final Pattern PUBLIC_REGISTRY =
       Pattern.compile("^https?://registry\\.npmjs\\.org/");
   private static final String HASH = "sha512-";
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final URI registry;
   private final Path folder;

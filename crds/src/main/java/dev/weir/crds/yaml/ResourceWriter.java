@@ -1,13 +1,12 @@
 package dev.weir.crds.yaml;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import java.util.Optional;
 
@@ -15,8 +14,7 @@ import java.util.Optional;
 public final class ResourceWriter {
   // The schema has refused unknown fields before anything is bound, and a resource that a newer
   // version stored must still be readable.
-  static final ObjectMapper MAPPER =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  static final ObjectMapper MAPPER = JsonMappers.LENIENT;
 
   private static final ObjectMapper YAML =
       new ObjectMapper(

@@ -1,9 +1,8 @@
 package dev.weir.database.activity;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
@@ -25,8 +24,7 @@ import java.util.stream.IntStream;
 /** The table {@code query_history}, and the usage totals that are derived from it. Thread-safe. */
 final class HistoryRepository {
   /** A newer version may have stored more fields. */
-  static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /** The table grows by a twentieth of its limit between two prunings. */
   private static final int PRUNINGS = 20;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.part.GatewayLeaving;
 import dev.weir.contracts.query.FileUpload;
@@ -47,7 +48,7 @@ import org.slf4j.LoggerFactory;
 /** The calls of the door. Each call runs on a virtual thread of its own, so it may wait. */
 final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(QueryDoorService.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final long GONE_CHECK_MILLIS = 1_000;
 
   private final QueryGateway gateway;

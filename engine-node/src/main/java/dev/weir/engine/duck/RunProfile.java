@@ -3,6 +3,7 @@ package dev.weir.engine.duck;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 
 /**
  * What the SQL engine says of a run.
@@ -10,7 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
  * @param root the profile; a missing node when there is none
  */
 public record RunProfile(JsonNode root) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final double MICROS_PER_SECOND = 1e6;
 
   /** A run of which nothing is known. */

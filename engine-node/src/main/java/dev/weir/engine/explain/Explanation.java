@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.duck.RunProfile;
 import dev.weir.engine.plan.StatementPlan;
@@ -17,7 +18,7 @@ import java.util.Locale;
  * Pure.
  */
 public final class Explanation {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final double MICROS_PER_MILLI = 1e3;
 
   private Explanation() {}

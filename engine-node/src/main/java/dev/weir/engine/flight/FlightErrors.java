@@ -6,6 +6,7 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import org.apache.arrow.flight.CallStatus;
 import org.apache.arrow.flight.ErrorFlightMetadata;
 import org.apache.arrow.flight.FlightRuntimeException;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FlightErrors {
   private static final Logger LOG = LoggerFactory.getLogger(FlightErrors.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String CODE = "weir-error-code";
   private static final String BODY = "weir-error-bin";
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.engine.sql.ParsedStatement;
 import dev.weir.engine.sql.StatementParser;
 import dev.weir.engine.sql.SyntaxTree;
@@ -42,7 +43,7 @@ public record ViewDefinition(
   public static final String ORDERED = "weir.ordered-columns";
 
   private static final List<String> DIALECTS = List.of("weir", "duckdb");
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** What makes other columns of a {@code *}. */
   private static final List<String> STAR_CHANGES =

@@ -1,8 +1,8 @@
 package dev.weir.engine.result;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.engine.result.ResultSpool.ResultWriter;
 import dev.weir.storage.ObjectInfo;
@@ -56,8 +56,7 @@ public final class SharedResults implements AutoCloseable {
   private static final int LISTED_AT_ONCE = 1_000;
   private static final int WAITING_MAX = 100;
   private static final int HEADER_BYTES_MAX = 1 << 20;
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /**
    * A result that was there.

@@ -1,6 +1,7 @@
 package dev.weir.engine.server;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
@@ -10,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Writes a {@link ResultPage} around rows that are JSON bytes already. */
 final class ResultPages {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private ResultPages() {}
 

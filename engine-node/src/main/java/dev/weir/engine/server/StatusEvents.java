@@ -2,6 +2,7 @@ package dev.weir.engine.server;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -17,7 +18,7 @@ import java.util.concurrent.LinkedBlockingDeque;
  * waits for news: a client that reads slowly slows down nobody else.
  */
 final class StatusEvents implements StreamingOutput {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** News that a slow client may have before it; of more, the oldest are left out. */
   private static final int WAITING_MAX = 32;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
@@ -42,7 +43,7 @@ public final class BackupPlace implements AutoCloseable {
   private static final Pattern LIST = Pattern.compile("backups/([^/]+)\\.([0-9a-f]{16})\\.json");
   private static final Pattern BUCKET = Pattern.compile("s3://([^/]+)/?(.*?)/*");
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = JsonMappers.STRICT;
   private final ObjectStore store;
 
   BackupPlace(ObjectStore store) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.local.backup.BackupSource.NamedFile;
 import dev.weir.local.backup.CheckedCopy.Copied;
 import dev.weir.storage.ObjectStore;
@@ -45,7 +46,7 @@ public final class BackupRun {
   private static final int COPIES_AT_ONCE = 4;
   private static final long BYTES_BETWEEN_NOTES = 1L << 30;
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = JsonMappers.STRICT;
   private final BackupSource source;
   private final BackupPlace place;
   private final BiConsumer<Long, Long> progress;

@@ -3,6 +3,7 @@ package dev.weir.local.resources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.apply.LastRun;
 import dev.weir.crds.condition.Conditions;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  * from the last reconcile, and runs do not trigger one.
  */
 public final class CurrentRun {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final List<String> RUN_FIELDS =
       List.of("lastRunTime", "lastRunState", "lastError", "nextRunTime", "alerting", "sent");
 

@@ -1,10 +1,9 @@
 package dev.weir.local.resources;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.apply.Applied;
 import dev.weir.crds.apply.ContentAppliers;
@@ -22,8 +21,7 @@ import java.util.function.Consumer;
  * files through {@link TableFiller}; a Warehouse and a ComputeCluster are this process itself.
  */
 public final class LaptopReconciler implements ResourceReconciler {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final ContentAppliers appliers;
   private final TableFiller filler;

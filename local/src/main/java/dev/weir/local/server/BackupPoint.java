@@ -1,8 +1,8 @@
 package dev.weir.local.server;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SequenceWriter;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.local.backup.BackupSource;
 import dev.weir.local.backup.BackupSource.NamedFile;
 import dev.weir.local.folder.DataFolder;
@@ -115,7 +115,7 @@ final class BackupPoint {
       last = page.isEmpty() ? last : page.getLast().key();
     } while (page.size() == PAGE);
     ObjectWriter lines =
-        new ObjectMapper()
+        JsonMappers.STRICT
             .writerFor(NamedFile.class)
             .withRootValueSeparator("\n")
             .without(com.fasterxml.jackson.core.JsonGenerator.Feature.AUTO_CLOSE_TARGET);

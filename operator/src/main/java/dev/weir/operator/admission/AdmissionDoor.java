@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.operator.tls.Credential;
 import dev.weir.operator.tls.ServingKey;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class AdmissionDoor implements AutoCloseable {
   private static final Duration BODY_LIMIT = Duration.ofSeconds(4);
 
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionDoor.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final Admission admission;
   private final Duration bodyLimit;

@@ -3,7 +3,7 @@ package dev.weir.queue.redis;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFailures;
 import dev.weir.queue.JobProgress;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Jobs as jobs.lua answers with them. Pure. */
 final class StoredJob {
-  private static final ObjectMapper JSON = new JsonMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final TypeReference<Map<String, String>> FIELDS = new TypeReference<>() {};
 
   private StoredJob() {}

@@ -3,6 +3,7 @@ package dev.weir.report.document;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.report.picture.Page;
 import dev.weir.report.picture.Pictures;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Writes reports as files. Thread-safe. */
 public final class DocumentWriter {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int NAME_MAX = 80;
 
   private final Pictures pictures = new Pictures();

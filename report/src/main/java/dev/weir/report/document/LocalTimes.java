@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.report.rows.ChartRows;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.List;
 
 /** Converts TIMESTAMPTZ columns to local time for the chart script, which knows only UTC. */
 final class LocalTimes {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String ZONED = "TIMESTAMP WITH TIME ZONE";
 
   private LocalTimes() {}

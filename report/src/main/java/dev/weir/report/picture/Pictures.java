@@ -14,6 +14,7 @@ import com.github.weisj.jsvg.view.ViewBox;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * machine. Thread-safe; one drawing is made at a time.
  */
 public final class Pictures {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int SHARPNESS = 2;
 
   /** Twice as large as the list of dashboards shows it, for sharp screens. */

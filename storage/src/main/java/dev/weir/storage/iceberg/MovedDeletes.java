@@ -3,6 +3,7 @@ package dev.weir.storage.iceberg;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.iceberg.MovedTables.PositionDeletes;
@@ -37,7 +38,7 @@ final class MovedDeletes {
 
   private static final int MAGIC_BYTES = 4;
 
-  private final ObjectMapper json = new ObjectMapper();
+  private final ObjectMapper json = JsonMappers.STRICT;
   private final ObjectStore store;
   private final MovedLocations locations;
   private final PositionDeletes positions;

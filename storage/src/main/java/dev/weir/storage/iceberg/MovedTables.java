@@ -1,13 +1,11 @@
 package dev.weir.storage.iceberg;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import java.io.ByteArrayOutputStream;
@@ -32,11 +30,7 @@ import org.apache.avro.generic.GenericRecord;
  * place, each after those that it names: cut off anywhere, the same is done again. Thread-safe.
  */
 public final class MovedTables {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-          .build();
+  private static final ObjectMapper JSON = JsonMappers.EXACT_DECIMALS;
 
   private final ObjectStore store;
   private final MovedLocations locations;

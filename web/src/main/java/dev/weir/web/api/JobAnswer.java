@@ -1,10 +1,9 @@
 package dev.weir.web.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.ExportedFile;
 import dev.weir.queue.Job;
@@ -51,8 +50,7 @@ public record JobAnswer(
     @Nullable Long startedEpochMillis,
     @Nullable Long endedEpochMillis) {
 
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /** A job that was just submitted. */
   public static JobAnswer of(Job job) {

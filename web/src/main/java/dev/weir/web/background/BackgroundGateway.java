@@ -3,6 +3,7 @@ package dev.weir.web.background;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class BackgroundGateway implements QueryGateway {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int SUBJECT_CHARS = 200;
 
   private final QueryGateway gateway;

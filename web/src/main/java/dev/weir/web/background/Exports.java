@@ -1,10 +1,10 @@
 package dev.weir.web.background;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.BackgroundQuery;
@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Files of whole results, which workers write. Thread-safe. */
 public final class Exports {
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
   private static final String NAME_DEFAULT = "result";
   private static final int NAME_CHARS_MAX = 100;
   private static final int SUBJECT_CHARS = 200;

@@ -1,13 +1,12 @@
 package dev.weir.web.background;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
@@ -19,8 +18,7 @@ import java.util.concurrent.TimeUnit;
 /** A job as the query that it is. Pure functions. */
 final class JobStatus {
   // A newer version may have stored more.
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final int SQL_CHARS_MAX = 10_000;
 

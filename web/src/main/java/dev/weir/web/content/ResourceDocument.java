@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * server and a reconciler would add. Pure functions.
  */
 public final class ResourceDocument {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = JsonMappers.STRICT;
 
   private ResourceDocument() {}
 

@@ -3,6 +3,7 @@ package dev.weir.web.dashboard;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Filter;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Dashboards as reports show them: every chart with the query that the page would send. */
 final class DashboardReports implements ChartSource {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String BETWEEN = "..";
 
   private final DashboardLibrary library;

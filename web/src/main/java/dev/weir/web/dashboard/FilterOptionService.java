@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -24,7 +25,7 @@ public final class FilterOptionService {
   /** Values that one call may ask for. */
   public static final int LIMIT_MAX = 1_000;
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = JsonMappers.STRICT;
 
   private final DashboardLibrary dashboards;
   private final QueryGateway gateway;

@@ -1,11 +1,10 @@
 package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
@@ -39,8 +38,7 @@ public record LoadedDashboard(
 
   // It was checked when it was accepted; a newer version may have stored fields that this one
   // lacks.
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper MAPPER = JsonMappers.LENIENT;
 
   /** Reads a stored resource. */
   public static LoadedDashboard parse(StoredContent stored) {

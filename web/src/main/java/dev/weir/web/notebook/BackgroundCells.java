@@ -1,10 +1,9 @@
 package dev.weir.web.notebook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
@@ -30,8 +29,7 @@ import java.util.Optional;
  * results with it. Thread-safe.
  */
 final class BackgroundCells {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final List<JobState> LISTED =
       List.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED);

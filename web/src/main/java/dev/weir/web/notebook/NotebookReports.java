@@ -1,13 +1,12 @@
 package dev.weir.web.notebook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -47,8 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NotebookReports implements ChartSource {
   // A newer version may have stored more.
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final String QUERY = "SELECT";
 

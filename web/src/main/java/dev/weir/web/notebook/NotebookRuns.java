@@ -2,13 +2,12 @@ package dev.weir.web.notebook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
@@ -31,8 +30,7 @@ import java.util.Optional;
 /** What became of notebooks that ran, by themselves or cell by cell. Thread-safe. */
 final class NotebookRuns {
   // A newer version may have stored more.
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final NotebookRunRepository runs;
   private final NotebookResultRepository results;

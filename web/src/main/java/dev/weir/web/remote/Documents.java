@@ -1,12 +1,11 @@
 package dev.weir.web.remote;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
@@ -16,8 +15,7 @@ import java.util.List;
 
 /** What the gateway says as JSON. A newer gateway may say more: that is left out. */
 final class Documents {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private Documents() {}
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStats;
@@ -27,7 +28,7 @@ public final class RowsEncoder {
   /** An answer may have so many bytes; larger results are paged or fetched as Arrow. */
   public static final int ANSWER_BYTES_MAX = 64 * 1024 * 1024;
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = JsonMappers.STRICT;
   private static final ObjectWriter COLUMNS = MAPPER.writerFor(ResultColumn[].class);
   private static final ObjectWriter STATS = MAPPER.writerFor(QueryStats.class);
   private static final ObjectWriter FRESHNESS = MAPPER.writerFor(Freshness.class);

@@ -3,6 +3,7 @@ package dev.weir.web.search;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * writes what has changed, by this server or another one. Thread-safe.
  */
 final class SearchContents {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String TABLES = "table/";
 
   /**

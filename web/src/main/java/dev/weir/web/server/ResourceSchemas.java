@@ -2,6 +2,7 @@ package dev.weir.web.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.validation.Schemas;
@@ -19,7 +20,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
  * and Kubernetes cannot mean different things by one document.
  */
 final class ResourceSchemas {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = JsonMappers.STRICT;
   private static final String REFERENCE = "#/components/schemas/";
   private static final List<Kind> KINDS = List.of(Kind.DASHBOARD, Kind.NOTEBOOK, Kind.REPORT);
 

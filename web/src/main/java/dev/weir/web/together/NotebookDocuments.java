@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.ContentKey;
@@ -33,7 +34,7 @@ import java.util.UUID;
  * an edit of the document. Thread-safe.
  */
 final class NotebookDocuments {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** So many edits are kept one by one before they are put together. */
   private static final int EDITS_MAX = 200;

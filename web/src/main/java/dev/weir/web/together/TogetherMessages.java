@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import org.jspecify.annotations.Nullable;
 
 /** What the server says to those who have a notebook open, beside its edits. Pure. */
 final class TogetherMessages {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** The last edit is in the metadata DB. */
   static final String SAVED = of("saved").toString();

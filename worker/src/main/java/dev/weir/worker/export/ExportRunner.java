@@ -1,12 +1,11 @@
 package dev.weir.worker.export;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundExport;
 import dev.weir.contracts.query.ExportFormat;
 import dev.weir.contracts.query.ExportedFile;
@@ -35,11 +34,7 @@ import java.util.function.Supplier;
  * they come; memory does not grow with them. An export that is cut off is begun anew. Thread-safe.
  */
 public final class ExportRunner implements JobHandler {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-          .build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT_LONGS;
 
   private final QueryGateway gateway;
   private final Owners owners;

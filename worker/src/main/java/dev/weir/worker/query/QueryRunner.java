@@ -1,11 +1,10 @@
 package dev.weir.worker.query;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
@@ -37,11 +36,7 @@ public final class QueryRunner implements JobHandler {
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(ErrorCode.UNAVAILABLE.name(), ErrorCode.CANCELLED.name());
 
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-          .build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT_LONGS;
 
   private final QueryGateway gateway;
   private final Owners owners;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
@@ -32,7 +33,7 @@ record Alert(boolean holds, String text) {
   /** Rows that the query of a condition may return. */
   static final int ROWS_MAX = 100_000;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int DIGITS = 4;
   private static final Pattern NUMERIC =
       Pattern.compile("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]+\\)");

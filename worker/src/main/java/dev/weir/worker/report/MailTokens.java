@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * 4.4 and 6). The secret is read for each mail, so a changed one takes effect at once. Thread-safe.
  */
 final class MailTokens {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A token must stay valid until the login that uses it. */

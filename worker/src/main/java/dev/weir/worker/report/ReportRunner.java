@@ -1,12 +1,11 @@
 package dev.weir.worker.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -59,8 +58,7 @@ public final class ReportRunner implements JobHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReportRunner.class);
 
   // A newer version may have stored more.
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final ContentRepository contents;
   private final ReportRunRepository runs;

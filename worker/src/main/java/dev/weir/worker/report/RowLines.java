@@ -3,6 +3,7 @@ package dev.weir.worker.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** The first rows of a query as lines of a chat, whose letters are all of one width. */
 final class RowLines {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int ROWS_MAX = ReportReader.CHAT_ROWS;
   private static final int COLUMNS_MAX = 5;
   private static final int CELL_CHARS_MAX = 24;

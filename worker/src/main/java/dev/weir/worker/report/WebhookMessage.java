@@ -3,6 +3,7 @@ package dev.weir.worker.report;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.report.WebhookType;
 import dev.weir.report.document.Document;
 import dev.weir.report.rows.ChartRows;
@@ -11,7 +12,7 @@ import java.util.List;
 
 /** A report as a service understands it. Pure functions. */
 final class WebhookMessage {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private WebhookMessage() {}
 

@@ -1,11 +1,10 @@
 package dev.weir.worker.schedule;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.schedule.Timetable;
 import dev.weir.database.ContentKey;
@@ -39,8 +38,7 @@ record Plan(
   private static final Logger LOG = LoggerFactory.getLogger(Plan.class);
 
   // A newer version may have stored more.
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /**
    * What the resource says; one that makes no sense, as releases before this one took, never runs.

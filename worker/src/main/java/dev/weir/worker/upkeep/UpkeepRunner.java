@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
@@ -33,7 +34,7 @@ import org.apache.iceberg.exceptions.NoSuchTableException;
 public final class UpkeepRunner implements JobHandler {
   static final String KIND = "upkeep";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final QueryGateway gateway;
   private final Owners owners;

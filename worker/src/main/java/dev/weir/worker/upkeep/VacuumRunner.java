@@ -2,6 +2,7 @@ package dev.weir.worker.upkeep;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
@@ -20,7 +21,7 @@ import java.io.UncheckedIOException;
 public final class VacuumRunner implements JobHandler {
   static final String KIND = "vacuum";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final QueryGateway gateway;
   private final Owners owners;

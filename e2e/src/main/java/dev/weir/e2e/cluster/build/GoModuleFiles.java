@@ -1,9 +1,9 @@
 package dev.weir.e2e.cluster.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.e2e.cluster.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ record GoModuleFiles(String module, String version, String sum, List<String> fil
     Command.of("go", "mod", "download", "-json", module + "@" + version)
         .in(target)
         .writeTo(answer, "download " + module + " " + version);
-    JsonNode download = new ObjectMapper().readTree(answer.toFile());
+    JsonNode download = JsonMappers.STRICT.readTree(answer.toFile());
     Files.delete(answer);
     if (!sum.equals(download.path("Sum").asText())) {
       throw new WeirException(

@@ -1,6 +1,7 @@
 package dev.weir.e2e.cluster.local;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import java.util.List;
  * @param port of the API server on loopback
  */
 record ClusterDescription(List<String> nodes, int port) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   static ClusterDescription read(Path file) {
     try {

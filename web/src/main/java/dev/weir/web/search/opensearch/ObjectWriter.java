@@ -2,6 +2,7 @@ package dev.weir.web.search.opensearch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.web.search.SearchEntry;
 import dev.weir.web.search.SearchObject;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class ObjectWriter {
   /** No object has this id. */
   private static final String PROBE_ID = "probe";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int CONFLICT = 409;
 
   private final OpenSearchLink link;
