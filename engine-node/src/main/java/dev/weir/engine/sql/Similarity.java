@@ -1,6 +1,7 @@
 package dev.weir.engine.sql;
 
 import java.util.Locale;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what a person may have meant: the smallest edit distance (Levenshtein 1966). */
@@ -36,32 +37,12 @@ public final class Similarity {
     int sum = 0;
     for (int i = 0; i < parts.length; i++) {
       int limit = parts[i].length() < LENGTH_MIN ? 0 : Math.max(1, parts[i].length() / 3);
-      int distance = distance(parts[i], others[i], limit + 1);
-      if (distance > limit) {
+      int distance = new LevenshteinDistance(limit).apply(parts[i], others[i]);
+      if (distance < 0) {
         return FAR;
       }
       sum += distance;
     }
     return sum;
-  }
-
-  private static int distance(String a, String b, int enough) {
-    if (Math.abs(a.length() - b.length()) > enough) {
-      return Integer.MAX_VALUE;
-    }
-    int[] previous = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
-      previous[j] = j;
-    }
-    for (int i = 1; i <= a.length(); i++) {
-      int[] row = new int[b.length() + 1];
-      row[0] = i;
-      for (int j = 1; j <= b.length(); j++) {
-        int substitution = previous[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        row[j] = Math.min(substitution, Math.min(previous[j], row[j - 1]) + 1);
-      }
-      previous = row;
-    }
-    return previous[b.length()];
   }
 }

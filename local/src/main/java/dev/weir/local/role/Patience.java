@@ -1,5 +1,8 @@
 package dev.weir.local.role;
 
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
@@ -29,35 +32,30 @@ final class Patience {
    *     waiting does not mend
    */
   static <T> T untilThere(String what, Supplier<T> supplier) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    for (int attempt = 0; ; attempt++) {
-      try {
-        return supplier.get();
-      } catch (RuntimeException e) {
-        if (!isAway(e) || System.nanoTime() > deadline) {
-          throw e;
-        }
-        if (attempt % TOLD_EVERY == 0) {
-          LOG.info("waits for {}: {}", what, e.getMessage());
-        }
-        pause();
-      }
+    RetryPolicy<T> policy =
+        RetryPolicy.<T>builder()
+            .handleIf(Patience::isAway)
+            .withDelay(PAUSE)
+            .withMaxAttempts(-1)
+            .withMaxDuration(LIMIT)
+            .onRetryScheduled(
+                retry -> {
+                  if ((retry.getAttemptCount() - 1) % TOLD_EVERY == 0) {
+                    LOG.info("waits for {}: {}", what, retry.getLastException().getMessage());
+                  }
+                })
+            .build();
+    try {
+      return Failsafe.with(policy).get(supplier::get);
+    } catch (FailsafeException interrupted) {
+      throw new WeirException(ErrorCode.UNAVAILABLE, "interrupted while starting");
     }
   }
 
-  private static boolean isAway(RuntimeException e) {
+  private static boolean isAway(Throwable e) {
     return e instanceof WeirException known
         ? known.code() == ErrorCode.UNAVAILABLE
         : e instanceof ServiceFailureException
             || (e instanceof RESTException && e.getCause() != null);
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.UNAVAILABLE, "interrupted while starting");
-    }
   }
 }

@@ -1,17 +1,18 @@
 package dev.weir.meta.catalog;
 
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.storage.iceberg.LocationGuard;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.iceberg.CatalogUtil;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.RetryableValidationException;
@@ -34,6 +35,13 @@ public final class TableCommitter {
   private static final int ATTEMPTS = 6;
 
   private static final long PAUSE_MILLIS_MAX = 50;
+
+  private static final RetryPolicy<Optional<List<TableMetadata>>> RETRY_LOST_RACES =
+      RetryPolicy.<Optional<List<TableMetadata>>>builder()
+          .handleIf((committed, failure) -> failure == null && committed.isEmpty())
+          .withMaxAttempts(ATTEMPTS)
+          .withDelay(1, PAUSE_MILLIS_MAX, ChronoUnit.MILLIS)
+          .build();
 
   private final CatalogContext context;
 
@@ -62,22 +70,22 @@ public final class TableCommitter {
    */
   public List<TableMetadata> commit(List<UpdateTableRequest> changes) {
     requireDistinct(changes);
-    for (int attempt = 1; ; attempt++) {
-      List<Change> planned = new ArrayList<>();
-      for (UpdateTableRequest change : changes) {
-        planned.add(plan(change));
-      }
-      if (planned.stream().allMatch(Change::isNone)) {
-        return planned.stream().map(Change::next).toList();
-      }
-      Optional<List<TableMetadata>> committed = attempt(planned, attempt == ATTEMPTS);
-      if (committed.isPresent()) {
-        return committed.get();
-      }
-      LockSupport.parkNanos(
-          TimeUnit.MILLISECONDS.toNanos(
-              1 + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS_MAX)));
+    try {
+      return Failsafe.with(RETRY_LOST_RACES)
+          .get(execution -> planAndCommit(changes, execution.getAttemptCount() + 1 == ATTEMPTS))
+          .orElseThrow();
+    } catch (FailsafeException interrupted) {
+      throw new CommitFailedException(interrupted, "Interrupted before retrying the commit");
     }
+  }
+
+  /** Empty if a concurrent commit won; the last attempt throws instead. */
+  private Optional<List<TableMetadata>> planAndCommit(
+      List<UpdateTableRequest> changes, boolean last) {
+    List<Change> planned = changes.stream().map(this::plan).toList();
+    return planned.stream().allMatch(Change::isNone)
+        ? Optional.of(planned.stream().map(Change::next).toList())
+        : attempt(planned, last);
   }
 
   private static void requireDistinct(List<UpdateTableRequest> changes) {

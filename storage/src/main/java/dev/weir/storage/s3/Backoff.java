@@ -1,6 +1,7 @@
 package dev.weir.storage.s3;
 
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -18,9 +19,13 @@ final class Backoff {
     return Math.min(MAX_MILLIS, FIRST_MILLIS << Math.min(attempt - 1, 10));
   }
 
+  static Duration delay(int attempt) {
+    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(boundMillis(attempt) + 1));
+  }
+
   static void await(int attempt) throws InterruptedIOException {
     try {
-      Thread.sleep(ThreadLocalRandom.current().nextLong(boundMillis(attempt) + 1));
+      Thread.sleep(delay(attempt));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting to repeat a request");

@@ -1,5 +1,10 @@
 package dev.weir.storage.s3;
 
+import dev.failsafe.ExecutionContext;
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.FailsafeExecutor;
+import dev.failsafe.RetryPolicy;
 import dev.weir.storage.OutageWait;
 import io.minio.errors.MinioException;
 import java.io.IOException;
@@ -16,6 +21,16 @@ import java.util.concurrent.ExecutionException;
 final class S3Calls {
   /** The first attempt may only have found a stale connection, however long it took. */
   private static final int ATTEMPTS_MIN = 2;
+
+  /** Unlimited: {@link #shouldRetry} has the limits, because they depend on the failure. */
+  private static final FailsafeExecutor<Object> RETRIES =
+      Failsafe.with(
+          RetryPolicy.builder()
+              .handleIf(
+                  failure -> failure instanceof IOException || failure instanceof MinioException)
+              .withMaxAttempts(-1)
+              .withDelayFn(execution -> Backoff.delay(execution.getAttemptCount()))
+              .build());
 
   private final int attemptsMax;
   private final Duration outageWait;
@@ -72,18 +87,13 @@ final class S3Calls {
 
   /** The answer, or the SDK's failure. */
   <T> T callRaw(Attempt<T> attempt) throws GivenUpException, InterruptedIOException {
-    long startNanos = System.nanoTime();
-    for (int tries = 1; ; tries++) {
-      try {
-        return attempt.run();
-      } catch (InterruptedIOException failure) {
-        if (Thread.currentThread().isInterrupted()) {
-          throw failure;
-        }
-        giveUpOrWait(tries, startNanos, failure);
-      } catch (IOException | MinioException failure) {
-        giveUpOrWait(tries, startNanos, failure);
+    try {
+      return RETRIES.<T>get(execution -> attemptOrGiveUp(attempt, execution));
+    } catch (FailsafeException failure) {
+      if (failure.getCause() instanceof GivenUpException givenUp) {
+        throw givenUp;
       }
+      throw new InterruptedIOException("interrupted while waiting to repeat a request");
     }
   }
 
@@ -100,17 +110,26 @@ final class S3Calls {
     }
   }
 
-  private void giveUpOrWait(int tries, long startNanos, Exception failure)
-      throws GivenUpException, InterruptedIOException {
-    if (!shouldRetry(tries, Duration.ofNanos(System.nanoTime() - startNanos), failure)) {
-      throw new GivenUpException(failure);
+  /** Throws the failure unchanged if the request is to be retried. */
+  private <T> T attemptOrGiveUp(Attempt<T> attempt, ExecutionContext<T> execution)
+      throws IOException, MinioException, GivenUpException {
+    try {
+      return attempt.run();
+    } catch (IOException | MinioException failure) {
+      if (failure instanceof InterruptedIOException && Thread.currentThread().isInterrupted()) {
+        // The delay before the next attempt ends at once, and reports the interrupt.
+        throw failure;
+      }
+      if (!shouldRetry(execution.getAttemptCount() + 1, execution.getElapsedTime(), failure)) {
+        throw new GivenUpException(failure);
+      }
+      if (failure instanceof IOException) {
+        onBroken.run();
+      } else if (S3Failures.isExpired(failure)) {
+        onExpired.run();
+      }
+      throw failure;
     }
-    if (failure instanceof IOException) {
-      onBroken.run();
-    } else if (S3Failures.isExpired(failure)) {
-      onExpired.run();
-    }
-    Backoff.await(tries);
   }
 
   private boolean shouldRetry(int tries, Duration elapsed, Exception failure) {

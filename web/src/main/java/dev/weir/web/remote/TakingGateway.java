@@ -1,5 +1,8 @@
 package dev.weir.web.remote;
 
+import dev.failsafe.Failsafe;
+import dev.failsafe.FailsafeException;
+import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.part.GatewayLeaving;
@@ -38,23 +41,45 @@ final class TakingGateway {
    */
   <A> A ask(Caller caller, boolean readOnly, Call<A> call) {
     long deadline = System.nanoTime() + patience.toNanos();
-    while (true) {
-      WeirException refusal =
-          new WeirException(ErrorCode.UNAVAILABLE, "no gateway is ready", "Try again in a moment.");
-      for (QueryDoorBlockingV2Stub gateway : pods.inOrder(caller)) {
-        try {
-          return call.on(gateway);
-        } catch (StatusException e) {
-          if (!wasNotTaken(e)) {
-            throw GatewayFailures.of(e, readOnly);
-          }
-          refusal = GatewayFailures.of(e, true);
+    RetryPolicy<A> policy =
+        RetryPolicy.<A>builder()
+            .handleIf(failure -> failure instanceof AllRefused && System.nanoTime() <= deadline)
+            .withDelay(PAUSE)
+            .withMaxAttempts(-1)
+            .build();
+    try {
+      return Failsafe.with(policy).get(() -> tryEach(caller, readOnly, call));
+    } catch (AllRefused e) {
+      throw e.last;
+    } catch (FailsafeException interrupted) {
+      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");
+    }
+  }
+
+  private <A> A tryEach(Caller caller, boolean readOnly, Call<A> call) {
+    WeirException refusal =
+        new WeirException(ErrorCode.UNAVAILABLE, "no gateway is ready", "Try again in a moment.");
+    for (QueryDoorBlockingV2Stub gateway : pods.inOrder(caller)) {
+      try {
+        return call.on(gateway);
+      } catch (StatusException e) {
+        if (!wasNotTaken(e)) {
+          throw GatewayFailures.of(e, readOnly);
         }
+        refusal = GatewayFailures.of(e, true);
       }
-      if (System.nanoTime() > deadline) {
-        throw refusal;
-      }
-      pause();
+    }
+    throw new AllRefused(refusal);
+  }
+
+  /** No gateway accepted the call, so it is safe to repeat. */
+  private static final class AllRefused extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final WeirException last;
+
+    AllRefused(WeirException last) {
+      super(last);
+      this.last = last;
     }
   }
 
@@ -68,14 +93,5 @@ final class TakingGateway {
       }
     }
     return false;
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");
-    }
   }
 }

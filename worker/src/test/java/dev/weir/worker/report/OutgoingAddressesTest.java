@@ -58,6 +58,18 @@ class OutgoingAddressesTest {
   }
 
   @Test
+  void shouldMatchNetworksByFamilyAndPrefix() {
+    OutgoingAddresses some =
+        new OutgoingAddresses(List.of("10.1.7.7/21", "::/0", "::ffff:10.2.0.1"));
+
+    assertThat(allows(some, "host", "10.1.0.0")).isTrue();
+    assertThat(allows(some, "host", "10.1.8.0")).isFalse();
+    assertThat(allows(some, "host", "::ffff:10.1.8.0")).isFalse();
+    assertThat(allows(some, "host", "fd00::1")).isTrue();
+    assertThat(allows(some, "host", "10.2.0.1")).isTrue();
+  }
+
+  @Test
   void shouldAllowWhatTheInstallationNames() {
     OutgoingAddresses some =
         new OutgoingAddresses(List.of("Chat.example.com", "10.1.0.0/16", "127.0.0.1"));
