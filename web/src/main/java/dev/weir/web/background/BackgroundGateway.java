@@ -6,19 +6,16 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
-import dev.weir.contracts.query.TableUseLog;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.result.KeptResults;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -26,11 +23,10 @@ import java.util.function.Supplier;
  * The gateway, with queries that are jobs: they are read by the same calls as all others.
  * Thread-safe.
  */
-public final class BackgroundGateway implements QueryGateway {
+public final class BackgroundGateway extends ForwardingQueryGateway {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int SUBJECT_CHARS = 200;
 
-  private final QueryGateway gateway;
   private final Supplier<JobQueue> jobs;
   private final Supplier<ObjectStore> store;
 
@@ -41,24 +37,9 @@ public final class BackgroundGateway implements QueryGateway {
    */
   public BackgroundGateway(
       QueryGateway gateway, Supplier<JobQueue> jobs, Supplier<ObjectStore> store) {
-    this.gateway = gateway;
+    super(gateway);
     this.jobs = jobs;
     this.store = store;
-  }
-
-  @Override
-  public QueryHandle submit(QueryRequest request) {
-    return gateway.submit(request);
-  }
-
-  @Override
-  public QueryHandle run(QueryRequest request) {
-    return gateway.run(request);
-  }
-
-  @Override
-  public StatementDescription describe(QueryRequest request) {
-    return gateway.describe(request);
   }
 
   /**
@@ -68,7 +49,7 @@ public final class BackgroundGateway implements QueryGateway {
    */
   @Override
   public QueryHandle submitInBackground(QueryRequest request) {
-    StatementDescription unused = gateway.describe(request);
+    StatementDescription unused = super.describe(request);
     String text = request.sql().strip().replaceAll("\\s+", " ");
     Caller caller = request.caller();
     Job job =
@@ -94,7 +75,7 @@ public final class BackgroundGateway implements QueryGateway {
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     if (!queryId.startsWith(Job.ID_PREFIX)) {
-      return gateway.find(queryId, caller);
+      return super.find(queryId, caller);
     }
     return jobs.get()
         .find(queryId)
@@ -106,15 +87,5 @@ public final class BackgroundGateway implements QueryGateway {
 
   private QueryHandle query(Job job) {
     return new JobQuery(job, jobs.get(), new KeptResults(store.get()));
-  }
-
-  @Override
-  public List<QueryStatus> history(Caller caller, int limit) {
-    return gateway.history(caller, limit);
-  }
-
-  @Override
-  public List<TableUseLog> uses(Map<String, Long> known) {
-    return gateway.uses(known);
   }
 }

@@ -1,12 +1,10 @@
 package dev.weir.web.history;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ForwardingQueryGateway;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
-import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.contracts.query.StatementDescription;
-import dev.weir.contracts.query.TableUseLog;
 import dev.weir.database.activity.QueryHistory;
 import java.util.Comparator;
 import java.util.List;
@@ -18,48 +16,25 @@ import java.util.TreeMap;
  * A gateway that also knows the stored query history. Gateways hold only running and recent
  * queries, and lose them when they stop. Thread-safe.
  */
-public final class HistoryGateway implements QueryGateway {
-  private final QueryGateway gateway;
+public final class HistoryGateway extends ForwardingQueryGateway {
   private final QueryHistory history;
 
   public HistoryGateway(QueryGateway gateway, QueryHistory history) {
-    this.gateway = gateway;
+    super(gateway);
     this.history = history;
-  }
-
-  @Override
-  public QueryHandle submit(QueryRequest request) {
-    return gateway.submit(request);
-  }
-
-  @Override
-  public QueryHandle run(QueryRequest request) {
-    return gateway.run(request);
-  }
-
-  @Override
-  public StatementDescription describe(QueryRequest request) {
-    return gateway.describe(request);
   }
 
   /** Gateways come first: only they have the result. */
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
-    return gateway
-        .find(queryId, caller)
-        .or(() -> history.find(queryId, caller).map(PastQuery::new));
+    return super.find(queryId, caller).or(() -> history.find(queryId, caller).map(PastQuery::new));
   }
 
   @Override
   public List<QueryStatus> history(Caller caller, int limit) {
     Map<String, QueryStatus> newestFirst = new TreeMap<>(Comparator.reverseOrder());
-    gateway.history(caller, limit).forEach(status -> newestFirst.put(status.id(), status));
+    super.history(caller, limit).forEach(status -> newestFirst.put(status.id(), status));
     history.list(caller, limit).forEach(status -> newestFirst.put(status.id(), status));
     return newestFirst.values().stream().limit(limit).toList();
-  }
-
-  @Override
-  public List<TableUseLog> uses(Map<String, Long> known) {
-    return gateway.uses(known);
   }
 }

@@ -1,10 +1,8 @@
 package dev.weir.web.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.crds.report.ReportFormat;
 import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.api.DashboardAnswer;
-import dev.weir.web.api.DashboardPdfRequest;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.FilterOptions;
 import dev.weir.web.api.GuestAnswer;
@@ -13,7 +11,6 @@ import dev.weir.web.api.GuestRequest;
 import dev.weir.web.api.RowsAnswer;
 import dev.weir.web.api.VersionAnswer;
 import dev.weir.web.dashboard.ChartDataService;
-import dev.weir.web.dashboard.DashboardFiles;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.Thumbnails;
@@ -58,21 +55,18 @@ public class DashboardEndpoint {
   private final FilterOptionService options;
   private final GuestService guests;
   private final Thumbnails thumbnails;
-  private final DashboardFiles files;
 
   public DashboardEndpoint(
       DashboardService dashboards,
       ChartDataService charts,
       FilterOptionService options,
       GuestService guests,
-      Thumbnails thumbnails,
-      DashboardFiles files) {
+      Thumbnails thumbnails) {
     this.dashboards = dashboards;
     this.charts = charts;
     this.options = options;
     this.guests = guests;
     this.thumbnails = thumbnails;
-    this.files = files;
   }
 
   /** Every dashboard of the tenant, by title. */
@@ -258,70 +252,6 @@ public class DashboardEndpoint {
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
     return RowsResponse.of(charts.read(Callers.of(request), slug, chart, body));
-  }
-
-  /** All rows of a chart under the filters of the request, as a workbook. */
-  @POST
-  @Consumes(MediaType.APPLICATION_JSON)
-  @Path("/{slug}/charts/{chart}/excel")
-  @Produces(MediaType.WILDCARD)
-  @Operation(operationId = "downloadChart", summary = "All rows of a chart as an Excel file")
-  @APIResponse(
-      responseCode = "200",
-      description = "The file",
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_OCTET_STREAM,
-              schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  public Response chartWorkbook(
-      @Context ContainerRequestContext request,
-      @PathParam("slug") String slug,
-      @PathParam("chart") String chart,
-      @Nullable ChartDataRequest body) {
-    return DocumentResponse.of(
-        files.chart(Callers.of(request), slug, chart, ReportFormat.EXCEL, body));
-  }
-
-  /** All rows of a chart under the filters of the request, as CSV. */
-  @POST
-  @Consumes(MediaType.APPLICATION_JSON)
-  @Path("/{slug}/charts/{chart}/csv")
-  @Produces(MediaType.WILDCARD)
-  @Operation(operationId = "downloadChartCsv", summary = "All rows of a chart as a CSV file")
-  @APIResponse(
-      responseCode = "200",
-      description = "The file",
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_OCTET_STREAM,
-              schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  public Response chartCsv(
-      @Context ContainerRequestContext request,
-      @PathParam("slug") String slug,
-      @PathParam("chart") String chart,
-      @Nullable ChartDataRequest body) {
-    return DocumentResponse.of(
-        files.chart(Callers.of(request), slug, chart, ReportFormat.CSV, body));
-  }
-
-  /** The dashboard under the filters of the request, as the PDF of a report. */
-  @POST
-  @Consumes(MediaType.APPLICATION_JSON)
-  @Path("/{slug}/pdf")
-  @Produces(MediaType.WILDCARD)
-  @Operation(operationId = "downloadDashboardPdf", summary = "The dashboard as a PDF file")
-  @APIResponse(
-      responseCode = "200",
-      description = "The file",
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_OCTET_STREAM,
-              schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  public Response pdf(
-      @Context ContainerRequestContext request,
-      @PathParam("slug") String slug,
-      @Nullable DashboardPdfRequest body) {
-    return DocumentResponse.of(files.pdf(Callers.of(request), slug, body));
   }
 
   /**

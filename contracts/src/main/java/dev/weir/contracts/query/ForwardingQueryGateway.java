@@ -1,0 +1,51 @@
+package dev.weir.contracts.query;
+
+
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The base of gateway decorators: forwards every call that a subclass does not override. */
+public abstract class ForwardingQueryGateway implements QueryGateway {
+  private final QueryGateway delegate;
+
+  protected ForwardingQueryGateway(QueryGateway delegate) {
+    this.delegate = delegate;
+  }
+
+  @Override
+  public QueryHandle submit(QueryRequest request) {
+    return delegate.submit(request);
+  }
+
+  @Override
+  public QueryHandle submitInBackground(QueryRequest request) {
+    return delegate.submitInBackground(request);
+  }
+
+  @Override
+  public QueryHandle run(QueryRequest request) {
+    return delegate.run(request);
+  }
+
+  @Override
+  public StatementDescription describe(QueryRequest request) {
+    return delegate.describe(request);
+  }
+
+  @Override
+  public Optional<QueryHandle> find(String queryId, Caller caller) {
+    return delegate.find(queryId, caller);
+  }
+
+  @Override
+  public List<QueryStatus> history(Caller caller, int limit) {
+    return delegate.history(caller, limit);
+  }
+
+  @Override
+  public List<TableUseLog> uses(Map<String, Long> known) {
+    return delegate.uses(known);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.weir.web.server;
+
+import dev.weir.crds.report.ReportFormat;
+import dev.weir.web.api.ChartDataRequest;
+import dev.weir.web.api.DashboardPdfRequest;
+import dev.weir.web.dashboard.DashboardFiles;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Charts and dashboards as files. The annotations of the class apply to every download. */
+@Path("/api/v1/dashboards")
+@Consumes(MediaType.APPLICATION_JSON)
+@Produces(MediaType.WILDCARD)
+@Singleton
+@RunOnVirtualThread
+@Tag(name = "Dashboards")
+@APIResponse(
+    responseCode = "200",
+    description = "The file",
+    content =
+        @Content(
+            mediaType = MediaType.APPLICATION_OCTET_STREAM,
+            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+public class DashboardDownloadEndpoint {
+  private final DashboardFiles files;
+
+  public DashboardDownloadEndpoint(DashboardFiles files) {
+    this.files = files;
+  }
+
+  /** All rows of a chart under the filters of the request, as a workbook. */
+  @POST
+  @Path("/{slug}/charts/{chart}/excel")
+  @Operation(operationId = "downloadChart", summary = "All rows of a chart as an Excel file")
+  public Response chartWorkbook(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("chart") String chart,
+      @Nullable ChartDataRequest body) {
+    return DocumentResponse.of(
+        files.chart(Callers.of(request), slug, chart, ReportFormat.EXCEL, body));
+  }
+
+  /** All rows of a chart under the filters of the request, as CSV. */
+  @POST
+  @Path("/{slug}/charts/{chart}/csv")
+  @Operation(operationId = "downloadChartCsv", summary = "All rows of a chart as a CSV file")
+  public Response chartCsv(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("chart") String chart,
+      @Nullable ChartDataRequest body) {
+    return DocumentResponse.of(
+        files.chart(Callers.of(request), slug, chart, ReportFormat.CSV, body));
+  }
+
+  /** The dashboard under the filters of the request, as the PDF of a report. */
+  @POST
+  @Path("/{slug}/pdf")
+  @Operation(operationId = "downloadDashboardPdf", summary = "The dashboard as a PDF file")
+  public Response pdf(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @Nullable DashboardPdfRequest body) {
+    return DocumentResponse.of(files.pdf(Callers.of(request), slug, body));
+  }
+}
