@@ -1,7 +1,5 @@
 package dev.weir.contracts.query;
 
-
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

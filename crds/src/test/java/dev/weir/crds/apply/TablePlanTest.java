@@ -243,6 +243,7 @@ class TablePlanTest {
     assertThat(TypeNames.normalise("varchar(20)")).isEqualTo("VARCHAR");
     assertThat(TypeNames.same("int", "INTEGER")).isTrue();
     assertThat(TypeNames.same("timestamp  with time zone", "TIMESTAMPTZ")).isTrue();
+    assertThat(TypeNames.same("struct(a int)", "STRUCT(\"a\" INTEGER)")).isTrue();
     assertThat(TypeNames.same("text[]", "VARCHAR[]")).isTrue();
     assertThat(TypeNames.same("map( string , int8 )", "MAP(VARCHAR, BIGINT)")).isTrue();
     assertThat(TypeNames.same("DECIMAL(12,2)", "DECIMAL(12,3)")).isFalse();

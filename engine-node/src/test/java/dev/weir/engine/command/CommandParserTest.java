@@ -37,6 +37,18 @@ class CommandParserTest {
   }
 
   @Test
+  void shouldReadCommandsWithTheQuotingOfDuckDb() {
+    CreateTable create =
+        (CreateTable)
+            parse(
+                "-- note\rCREATE TABLE t (`a b` INT COMMENT E'x\\\\n') WITH (target_file_size = 1.5GB)");
+
+    assertThat(create.columns().getFirst().name()).isEqualTo("a b");
+    assertThat(create.columns().getFirst().comment()).isEqualTo("x\\n");
+    assertThat(create.clauses().options()).containsEntry("target_file_size", "1.5GB");
+  }
+
+  @Test
   void shouldReadWholeCreateTable() {
     CreateTable create =
         (CreateTable)
