@@ -48,7 +48,7 @@ final class BackupPoint {
       zip.write(meta.state());
       if (!meta.incomplete().isEmpty()) {
         zip.putNextEntry(new ZipEntry(BackupSource.INCOMPLETE));
-        zip.write(new ObjectMapper().writeValueAsBytes(meta.incomplete()));
+        zip.write(JsonMappers.STRICT.writeValueAsBytes(meta.incomplete()));
       }
       zip.putNextEntry(new ZipEntry(BackupSource.TABLES));
       addTables(node.store(), meta, zip);
