@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { tableName, tokenizeSql } from './sql.ts';
+import { highlightSql, tableName } from './sql.ts';
 
-const kinds = (sql: string) => Object.fromEntries(tokenizeSql(sql).map((p) => [p.text, p.kind]));
+const kinds = (sql: string) => Object.fromEntries(highlightSql(sql).map((p) => [p.text, p.className]));
 
-describe('sqlPieces', () => {
+describe('highlightSql', () => {
   it('should be lossless', () => {
     const sql = "SELECT 'it''s', \"a b\", 1.5e3 -- note\nFROM t /* c */ WHERE x = $1";
     expect(
-      tokenizeSql(sql)
+      highlightSql(sql)
         .map((p) => p.text)
         .join(''),
     ).toBe(sql);
@@ -23,7 +23,7 @@ describe('sqlPieces', () => {
   });
 
   it('should treat DATE as a keyword only before a literal', () => {
-    expect(kinds('CAST(date AS x)').date).not.toBe('k');
+    expect(kinds('CAST(date AS x)')['(date ']).toBe('');
     expect(kinds("DATE '2001-01-01'").DATE).toBe('k');
   });
 });

@@ -1,8 +1,4 @@
-/** A SQL token and its CSS class for highlighting; the empty class is plain text. */
-export interface SqlToken {
-  text: string;
-  kind: '' | 'k' | 'f' | 's' | 'n' | 'co';
-}
+import { type SqlToken, tokenizeSql } from './sqlLexer.ts';
 
 /** SQL keywords, for highlighting and completion. */
 export const KEYWORDS =
@@ -16,30 +12,6 @@ export const KEYWORDS =
 const keywords = new Set(KEYWORDS);
 /** Words that are keywords only before a literal; elsewhere they are usually column names. */
 const LITERAL_WORDS = new Set(['DATE', 'TIMESTAMP', 'INTERVAL']);
-
-/** Follows the engine's SqlLexer. A string, name or comment that is not closed extends to the end. */
-const TOKEN = new RegExp(
-  [
-    String.raw`(--[^\n]*|/\*)`,
-    String.raw`('[^']*(?:''[^']*)*'?|[eE]'[^'\\]*(?:(?:\\[^]|'')[^'\\]*)*'?|(?<tag>\$(?!\d)\p{IDC}*\$)[^]*?(?:\k<tag>|$))`,
-    String.raw`("[^"]*(?:""[^"]*)*"?|\$\p{IDC}*)`,
-    String.raw`(?<word>[\p{IDS}_][\p{IDC}$]*)`,
-    String.raw`(?<number>\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)`,
-  ].join('|'),
-  'gu',
-);
-
-/** Returns the end of the block comment at `start`, or -1 if it is not closed. Comments nest. */
-function commentEnd(sql: string, start: number): number {
-  const marks = /\/\*|\*\//g;
-  marks.lastIndex = start;
-  let depth = 0;
-  for (let mark = marks.exec(sql); mark; mark = marks.exec(sql)) {
-    depth += mark[0] === '/*' ? 1 : -1;
-    if (depth === 0) return marks.lastIndex;
-  }
-  return -1;
-}
 
 function isKeyword(word: string, next: string): boolean {
   const upper = word.toUpperCase();
@@ -55,27 +27,33 @@ export const FUNCTIONS =
   round row_number rpad second sign split_part sqrt starts_with stddev strftime string_agg strptime substr sum trim trunc try_cast unnest upper
   variance week year`.split(/\s+/);
 
-/** Splits SQL into tokens. Concatenating the tokens gives back the input. */
-export function tokenizeSql(sql: string): SqlToken[] {
-  const tokens: SqlToken[] = [];
-  let at = 0;
-  TOKEN.lastIndex = 0;
-  for (let match = TOKEN.exec(sql); match; match = TOKEN.exec(sql)) {
-    if (match.index > at) tokens.push({ text: sql.slice(at, match.index), kind: '' });
-    const end = match[0] === '/*' ? commentEnd(sql, match.index) : TOKEN.lastIndex;
-    at = end < 0 ? sql.length : end;
-    TOKEN.lastIndex = at;
-    const text = sql.slice(match.index, at);
-    // An unclosed comment counts as a string, so that it is sent and refused rather than skipped.
-    if (match[1]) tokens.push({ text, kind: end < 0 ? 's' : 'co' });
-    else if (match[2]) tokens.push({ text, kind: 's' });
-    else if (match.groups?.number) tokens.push({ text, kind: 'n' });
-    else if (match.groups?.word && isKeyword(text, sql.slice(at, at + 3))) tokens.push({ text, kind: 'k' });
-    else if (match.groups?.word && sql[at] === '(') tokens.push({ text, kind: 'f' });
-    else tokens.push({ text, kind: '' });
+/** A run of SQL text and its CSS class: keyword, function, string, number, comment, or none. */
+export interface HighlightedText {
+  text: string;
+  className: 'k' | 'f' | 's' | 'n' | 'co' | '';
+}
+
+function classOf({ kind, text }: SqlToken, next: string): HighlightedText['className'] {
+  if (kind === 'COMMENT') return 'co';
+  if (kind === 'NUMBER') return 'n';
+  if (kind === 'STRING' || kind === 'UNTERMINATED') return 's';
+  if (kind !== 'WORD') return '';
+  if (isKeyword(text, next)) return 'k';
+  return next.startsWith('(') ? 'f' : '';
+}
+
+/** Splits SQL into runs for syntax highlighting. Adjacent plain tokens form one run. */
+export function highlightSql(sql: string): HighlightedText[] {
+  const runs: HighlightedText[] = [];
+  let end = 0;
+  for (const token of tokenizeSql(sql)) {
+    end += token.text.length;
+    const className = classOf(token, sql.slice(end, end + 3));
+    const last = runs.at(-1);
+    if (className === '' && last?.className === '') last.text += token.text;
+    else runs.push({ text: token.text, className });
   }
-  if (at < sql.length) tokens.push({ text: sql.slice(at), kind: '' });
-  return tokens;
+  return runs;
 }
 
 /** Keywords that are valid as unquoted column names. */
@@ -87,6 +65,9 @@ export const quoteIdentifier = (name: string) =>
   /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !needsQuotes(name.toUpperCase())
     ? name
     : `"${name.replaceAll('"', '""')}"`;
+
+/** Returns a value as a SQL string literal. */
+export const stringLiteral = (value: string) => `'${value.replaceAll("'", "''")}'`;
 
 const DEFAULT_NAMESPACE = 'default';
 

@@ -1,4 +1,4 @@
-import { tokenizeSql } from '../../ui/sql.ts';
+import { isTrivia, tokenizeSql } from '../../ui/sqlLexer.ts';
 
 /** Splits a script at semicolons, except those in strings, quoted identifiers and comments. */
 export function statementsOf(sql: string): string[] {
@@ -10,17 +10,13 @@ export function statementsOf(sql: string): string[] {
     current = '';
     hasCode = false;
   };
-  for (const { text, kind } of tokenizeSql(sql)) {
-    if (kind !== '' || text.startsWith('"')) {
-      current += text;
-      hasCode ||= kind !== 'co';
-      continue;
-    }
-    const parts = text.split(';');
-    for (const [i, part] of parts.entries()) {
-      if (i > 0) end();
-      current += part;
-      hasCode ||= part.trim() !== '';
+  for (const token of tokenizeSql(sql)) {
+    if (token.text === ';') {
+      end();
+    } else {
+      current += token.text;
+      // An unclosed comment counts as code, so that the server reports it instead of it being skipped.
+      hasCode ||= !isTrivia(token);
     }
   }
   end();

@@ -1,8 +1,7 @@
 import type { FilterSpec } from '../../api/types.ts';
-import { quoteIdentifier, tableName } from '../../ui/sql.ts';
+import { quoteIdentifier, stringLiteral, tableName } from '../../ui/sql.ts';
 import { type Choices, isSet } from './urlState.ts';
 
-const text = (value: string) => `'${value.replaceAll("'", "''")}'`;
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
 /** Returns the predicates of a filter on a column, equivalent to those that the server applies. */
@@ -11,15 +10,15 @@ function conditions(filter: FilterSpec, column: string, choices: Choices): strin
   const name = quoteIdentifier(column);
   const named = values.filter((value) => value !== null);
   const either = [
-    named.length > 0 && `${name} IN (${named.map(text).join(', ')})`,
+    named.length > 0 && `${name} IN (${named.map(stringLiteral).join(', ')})`,
     values.includes(null) && `${name} IS NULL`,
   ].filter(Boolean);
-  const bound = (value: string) => (filter.type === 'Range' ? value : text(value));
+  const bound = (value: string) => (filter.type === 'Range' ? value : stringLiteral(value));
   const wholeDay = max != null && filter.type === 'DateRange' && DAY.test(max);
   return [
     either.length > 1 ? `(${either.join(' OR ')})` : either[0],
     min != null && `${name} >= ${bound(min)}`,
-    max != null && (wholeDay ? `${name} < DATE ${text(max)} + 1` : `${name} <= ${bound(max)}`),
+    max != null && (wholeDay ? `${name} < DATE ${stringLiteral(max)} + 1` : `${name} <= ${bound(max)}`),
   ].filter((part): part is string => typeof part === 'string');
 }
 

@@ -1,4 +1,5 @@
-import { quoteIdentifier, tokenizeSql } from '../../ui/sql.ts';
+import { quoteIdentifier } from '../../ui/sql.ts';
+import { leadingTrivia, tokenizeSql } from '../../ui/sqlLexer.ts';
 import type { Parameter } from './notebook.ts';
 
 const PARAMETERS_MAX = 50;
@@ -42,6 +43,12 @@ export function parseMagic(source: string): Magic | null {
     magic.notes.push(`the connection \`${alias[1]}\` is not imported; queries run on this warehouse`);
   return { ...magic, sql: rest.slice(alias?.[0].length ?? 0).replace(/^[^\S\n]*\n?/, '') };
 }
+
+/** Returns SQL with a space in place of each string and comment. */
+const codeOf = (sql: string) =>
+  tokenizeSql(sql)
+    .map(({ text, kind }) => (kind === 'STRING' || kind === 'COMMENT' ? ' ' : text))
+    .join('');
 
 interface Snippet {
   /** The cell that holds it; null if it could not be translated. */
@@ -99,18 +106,16 @@ export class JupyterSession {
   expand(sql: string, notes: string[]): string | null {
     let before = '';
     const pieces = tokenizeSql(sql).map(({ text, kind }) => {
-      const whole = kind === 's' ? /^'\{\{\s*(\w+)\s*\}\}'$/.exec(text)?.[1] : undefined;
-      const compared = whole && /[=<>]\s*$/.test(before) && this.variables.get(whole)?.type === 'Text';
-      const single = kind === 's' ? /(?:(?<!\{)\{|\$)(\w+)/.exec(text)?.[1] : undefined;
+      const whole = kind === 'STRING' ? /^'\{\{\s*(\w+)\s*\}\}'$/.exec(text)?.[1] : undefined;
+      const compared = whole && /^[=<>]$/.test(before) && this.variables.get(whole)?.type === 'Text';
+      const single = kind === 'STRING' ? /(?:(?<!\{)\{|\$)(\w+)/.exec(text)?.[1] : undefined;
       if (single && this.variables.has(single))
         notes.push(`\`${single}\` in ${text} is text; ipython-sql would expand it`);
-      before = text;
-      if (kind === 'co') return text.replace(TEMPLATE, '$1');
+      if (kind !== 'WHITESPACE') before = text;
+      if (kind === 'COMMENT') return text.replace(TEMPLATE, '$1');
       return (compared && this.parameter(whole)) || text;
     });
-    const code = tokenizeSql(sql)
-      .map(({ text, kind }) => (kind === 's' || kind === 'co' ? ' ' : text))
-      .join('');
+    const code = codeOf(sql);
     for (const [, name = ''] of code.matchAll(/(?<![:\w]):(\w+)/g))
       if (this.variables.has(name)) notes.push(`the parameter \`:${name}\` is not translated`);
     if (/;\s*[^\s;]/.test(code)) notes.push('it has several statements, but a cell runs one; split it');
@@ -123,9 +128,7 @@ export class JupyterSession {
   }
 
   private readBy(sql: string, own: string): Map<string, Snippet> {
-    const code = tokenizeSql(sql)
-      .map(({ text, kind }) => (kind === 's' || kind === 'co' ? ' ' : text.replaceAll('"', ' ')))
-      .join('');
+    const code = codeOf(sql).replaceAll('"', ' ');
     const isRead = (name: string) =>
       new RegExp(`(\\bfrom|\\bjoin|,)\\s*\\b${name}\\b(?!\\s*[.(])`, 'i').test(code) &&
       !new RegExp(`\\b${name}\\s+as\\s*\\(`, 'i').test(code);
@@ -157,9 +160,10 @@ export class JupyterSession {
         );
     }
     if (definitions.length === 0) return sql;
-    const [start = '', comments, keyword] =
-      /^((?:\s|--.*\n|\/\*[\s\S]*?\*\/)*)(with\s+(?:recursive\s+)?)?/i.exec(sql) ?? [];
-    return `${comments}${keyword ?? 'WITH '}${definitions.join(', ')}${keyword ? ',' : ''}\n${sql.slice(start.length)}`;
+    const comments = leadingTrivia(sql);
+    const keyword = /^with\s+(?:recursive\s+)?/i.exec(sql.slice(comments.length))?.[0];
+    const rest = sql.slice(comments.length + (keyword?.length ?? 0));
+    return `${comments}${keyword ?? 'WITH '}${definitions.join(', ')}${keyword ? ',' : ''}\n${rest}`;
   }
 
   save(name: string, cell: string | null, sql: string): void {

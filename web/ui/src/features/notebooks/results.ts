@@ -11,6 +11,7 @@ import {
   startCell,
 } from '../../api/index.ts';
 import type { CellRun, Notebook, NotebookCell, NotebookSpec, QueryStatus } from '../../api/types.ts';
+import { leadingTrivia } from '../../ui/sqlLexer.ts';
 import type { ResultData } from '../charts/data.ts';
 import { cellKey } from './cellKeys.ts';
 import { resourceOf, textOf } from './notebook.ts';
@@ -64,11 +65,9 @@ export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, 
   );
 }
 
-const LEADING_COMMENTS = /^(?:\s|--[^\n]*|\/\*[\s\S]*?\*\/)*/;
-
 /** Maps an error position back to the cell, whose query is prefixed with the cells that it reads. */
 export function relocateError(error: WeirError, sql: string, lettersAhead: number): WeirError {
-  const firstLine = (LEADING_COMMENTS.exec(sql)?.[0] ?? '').split('\n').length;
+  const firstLine = leadingTrivia(sql).split('\n').length;
   if (lettersAhead === 0 || error.line !== firstLine || error.column === null) return error;
   const column = error.column - lettersAhead;
   const { status, code, hint, queryId, line, length } = error;

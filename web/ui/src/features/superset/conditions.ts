@@ -1,5 +1,6 @@
+import { stringLiteral } from '../../ui/sql.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
-import { type ColumnKind, type Dataset, stringLiteral } from './dataset.ts';
+import type { ColumnKind, Dataset } from './dataset.ts';
 import { describeSetting, type Settings } from './settings.ts';
 import { rangeConditions } from './timeRange.ts';
 

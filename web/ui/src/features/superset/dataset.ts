@@ -1,4 +1,5 @@
-import { quoteIdentifier, tableName, tokenizeSql } from '../../ui/sql.ts';
+import { quoteIdentifier, stringLiteral, tableName } from '../../ui/sql.ts';
+import { tokenizeSql } from '../../ui/sqlLexer.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
 
 /** A named SQL expression: a column or a metric. */
@@ -15,8 +16,6 @@ const DEFAULT_SCHEMAS = ['', 'public', 'main', 'dbo', 'default'];
 const INTEGER_DIVISION = /^(postgres|redshift|sqlite|mssql|trino|presto|awsathena|druid|db2|cockroach)/;
 /** Dialects whose default collation compares strings case-insensitively. */
 const CASE_INSENSITIVE = /^(mysql|mariadb|mssql)/;
-
-export const stringLiteral = (text: string) => `'${text.replaceAll("'", "''")}'`;
 
 /** A Superset dataset, as the source of one chart. It records dialect differences in the SQL that the chart uses. */
 export class Dataset {
@@ -50,16 +49,14 @@ export class Dataset {
   customSql(value: unknown): string {
     const sql = textOf(value).trim().replace(/;\s*$/, '');
     if (/\{[{%]/.test(sql)) throw new UnsupportedError('it has a Jinja template in its SQL');
-    const pieces = tokenizeSql(sql);
-    const divides = pieces.some(
-      ({ kind, text }) => kind === '' && !text.startsWith('"') && text.includes('/'),
-    );
+    const tokens = tokenizeSql(sql);
+    const divides = tokens.some(({ text }) => text === '/');
     if (divides && INTEGER_DIVISION.test(this.dialect))
       this.dialectDifferences.add(
         `its SQL divides: ${this.dialect} truncates a quotient of integers, Weir does not`,
       );
-    if (pieces.some(({ kind }) => kind === 's')) this.noteStringComparison(/\blike\b/i.test(sql));
-    return pieces.at(-1)?.kind === 'co' ? `${sql}\n` : sql;
+    if (tokens.some(({ kind }) => kind === 'STRING')) this.noteStringComparison(/\blike\b/i.test(sql));
+    return tokens.at(-1)?.kind === 'COMMENT' ? `${sql}\n` : sql;
   }
 
   /** Records that the chart compares strings, which the source database may do case-insensitively. */

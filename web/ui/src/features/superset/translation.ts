@@ -1,8 +1,9 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
+import { stringLiteral } from '../../ui/sql.ts';
 import { type Fields, fieldsOf, listOf, textOf, UnsupportedError } from './archive.ts';
 import { type Conditions, conditionsOf } from './conditions.ts';
-import { type Dataset, stringLiteral, type Term } from './dataset.ts';
+import type { Dataset, Term } from './dataset.ts';
 import { distinctTerms, Query, reference, type SortKey, selectItem, selectSql, unusedName } from './query.ts';
 import { describeSetting, isSet, type Settings } from './settings.ts';
 import { truncated } from './timeGrain.ts';
