@@ -144,7 +144,7 @@ function CommentBox({ slug, to, label, button, focused }: CommentBoxProps) {
     mutationFn: () => addNotebookComment(slug, { ...to, text }),
     onSuccess: () => {
       setText('');
-      // The submit button disappears, and letters would become shortcuts.
+      // Refocus the field: the submit button disappears, and keystrokes would then trigger shortcuts.
       box.current?.focus();
       return client.invalidateQueries({ queryKey: commentsKey(slug) });
     },
