@@ -15,22 +15,29 @@
   </licenses>
 
   <modules>
+    <module>libs/contracts</module>
     <module>libs/sql</module>
-    <module>contracts</module>
     <module>crds</module>
-    <module>storage</module>
-    <module>database</module>
-    <module>queue</module>
-    <module>report</module>
+    <module>libs/storage</module>
+    <module>libs/database</module>
+    <module>libs/queue</module>
+    <module>libs/report</module>
+    <module>libs/content</module>
+    <module>libs/client</module>
+    <module>libs/config</module>
+    <module>libs/datadir</module>
     <module>meta-node</module>
     <module>engine-node</module>
     <module>web</module>
     <module>worker</module>
-    <module>local</module>
+    <module>cli</module>
+    <module>server</module>
     <module>bench</module>
-    <module>e2e</module>
+    <module>e2e/cluster</module>
     <module>operator</module>
-    <module>acceptance</module>
+    <module>dist</module>
+    <module>e2e/acceptance</module>
+    <module>e2e/standalone</module>
     <module>codestyle</module>
   </modules>
 
@@ -141,8 +148,15 @@
       <dependency><groupId>dev.weir</groupId><artifactId>engine-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.weir</groupId><artifactId>local</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.weir</groupId><artifactId>e2e</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>datadir</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>dist</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql</artifactId><version>${arrow.version}</version></dependency>
       <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-core</artifactId><version>${arrow.version}</version></dependency>

@@ -11,8 +11,8 @@ const text = (escaped) =>
 const asXml = (plain) => plain.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 const attribute = (tag, name) => text(new RegExp(`\\s${name}="([^"]*)"`).exec(tag)?.[1] ?? "");
 
-const reports = readdirSync(".")
-  .flatMap((module) => [`${module}/target/surefire-reports`, `${module}/target/failsafe-reports`])
+const reports = [...readFileSync("pom.xml", "utf8").matchAll(/<module>(.*)<\/module>/g)]
+  .flatMap(([, module]) => [`${module}/target/surefire-reports`, `${module}/target/failsafe-reports`])
   .filter(existsSync)
   .flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
   .filter((file) => /\/TEST-[^/]*\.xml$/.test(file) && statSync(file).mtimeMs >= begun);

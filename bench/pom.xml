@@ -10,7 +10,7 @@
     <!-- Only for the order of the build: the bench talks to the process, it shares no class with it. -->
     <dependency>
       <groupId>dev.weir</groupId>
-      <artifactId>local</artifactId>
+      <artifactId>server</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

@@ -1,25 +1,25 @@
 <?xml version="1.0"?>
 <!DOCTYPE import-control PUBLIC "-//Checkstyle//DTD ImportControl Configuration 1.4//EN" "https://checkstyle.org/dtds/import_control_1_4.dtd">
 <!--
-  What each package may import; the build refuses everything else. The layers, each of which knows only those left of it:
+  The imports that each package may use; the build rejects all others. Each layer imports only the layers to its left:
 
-    contracts, storage, crds  <-  meta-node, engine-node       <-  local, bench, e2e
-    contracts, crds           <-  database  <-  queue, report  <-  web, worker  <-  local
-    contracts, crds           <-  operator
+    libs/*, crds  <-  meta-node, engine-node, web, worker  <-  server
+    libs/*, crds  <-  operator, cli, bench
+    e2e/cluster   <-  dist
 
-  - Nodes never import one another: in a cluster each runs in its own pod, on a laptop all share one process.
-  - Inside a node only the package `server` knows Quarkus and Jakarta, so the rest is tested without a container.
-  - Only `operator` and `e2e` know the Kubernetes client: a laptop has no API server.
-  - A library with one job (SQL engine, Raft, S3) is known only to the packages that do this job, so it can be replaced.
+  - Components never import one another: in a cluster each runs in its own pod, and in standalone mode they share one process.
+  - Inside a component only the HTTP package imports Quarkus and Jakarta, so the rest is tested without a container.
+  - Only `operator`, `dist` and `e2e` import the Kubernetes client: standalone mode has no API server.
+  - A library with one job (SQL engine, Raft, S3) is imported only by the packages that do this job, so it can be replaced.
 
-  When the build refuses an import, look first for a class of ours that already does what you need. If there is none, allow
-  the library in the smallest package that needs it. A new module gets a `subpackage` beside the others: first the modules
-  it builds on, then its libraries, each in its own package. Tests are free to use what their pom offers.
+  When the build rejects an import, first look for a Weir class that already does the job. If there is none, allow the library
+  in the smallest package that needs it. A new module gets its own `subpackage`: first the modules that it builds on, then its
+  libraries. Tests may use everything in their pom.
 -->
 <import-control pkg="dev.weir">
   <!-- SLF4J is the only logging API. checkstyle.xml forbids System.Logger, which needs no import. -->
   <disallow pkg="(java.util.logging|org.jboss.logging|io.quarkus.logging)" regex="true"/>
-  <!-- Everywhere: the JDK, and how parts talk, log, count and cache. -->
+  <!-- Everywhere: the JDK, and the libraries for JSON, RPC, logging, metrics and caching. -->
   <allow pkg="java"/>
   <allow pkg="javax.(crypto|net|security)" regex="true"/>
   <allow pkg="com.fasterxml.jackson"/>
@@ -43,12 +43,9 @@
   <subpackage name="crds">
     <allow pkg="dev.weir.crds"/>
     <allow pkg="io.fabric8.(crd|generator)" regex="true"/>
-    <!-- Of Kubernetes only what describes a resource; that needs no API server. -->
+    <!-- Only the resource model of the Kubernetes client, which needs no API server. -->
     <allow pkg="io.fabric8.kubernetes.(api.)?model" regex="true"/>
     <allow class="io.fabric8.kubernetes.client.CustomResource"/>
-    <subpackage name="apply">
-      <allow pkg="org.apache.commons.compress"/>
-    </subpackage>
     <subpackage name="schedule">
       <allow pkg="com.cronutils"/>
     </subpackage>
@@ -91,7 +88,7 @@
 
   <subpackage name="report">
     <allow pkg="dev.weir.(report|crds|database)" regex="true"/>
-    <subpackage name="picture">
+    <subpackage name="image">
       <allow pkg="(javax.imageio|com.dokar.quickjs|kotlin|kotlinx|com.github.weisj.jsvg|org.apache.pdfbox|de.rototor.pdfbox)" regex="true"/>
     </subpackage>
     <subpackage name="file">
@@ -99,9 +96,28 @@
     </subpackage>
   </subpackage>
 
+  <subpackage name="content">
+    <allow pkg="dev.weir.(content|crds|database|report)" regex="true"/>
+    <allow pkg="org.eclipse.microprofile.openapi"/>
+  </subpackage>
+
+  <subpackage name="client">
+    <allow pkg="dev.weir.(client|crds)" regex="true"/>
+    <allow pkg="(io.fabric8.kubernetes.api.model|org.apache.commons.compress)" regex="true"/>
+  </subpackage>
+
+  <subpackage name="config">
+    <allow pkg="dev.weir.config"/>
+    <allow pkg="(io.smallrye.config|io.quarkus.runtime.configuration|org.eclipse.microprofile.config)" regex="true"/>
+  </subpackage>
+
+  <subpackage name="datadir">
+    <allow pkg="dev.weir.(datadir|storage)" regex="true"/>
+  </subpackage>
+
   <subpackage name="meta">
     <allow pkg="dev.weir.(meta|storage)" regex="true"/>
-    <!-- For the class that puts the node together. -->
+    <!-- For the class that assembles the node. -->
     <allow pkg="org.apache.iceberg" local-only="true"/>
     <subpackage name="(catalog|rest)" regex="true">
       <allow pkg="org.apache.iceberg"/>
@@ -117,48 +133,81 @@
     </subpackage>
   </subpackage>
 
+  <!--
+    A query passes protocol -> gateway -> analyzer -> planner -> execution -> cache. A protocol calls the gateway, and the gateway
+    calls the stages. Each stage imports the stages before it, whose output it consumes, and never the gateway or a protocol.
+  -->
   <subpackage name="engine">
-    <allow pkg="dev.weir.(engine|storage)" regex="true"/>
+    <allow pkg="dev.weir.storage"/>
     <allow pkg="org.apache.iceberg"/>
-    <!-- For the classes that put the node together. -->
-    <allow pkg="org.(apache.arrow|duckdb)" regex="true" local-only="true"/>
-    <subpackage name="(compute|flight|gateway|result)" regex="true">
-      <allow pkg="org.apache.arrow"/>
-      <allow pkg="io.netty"/>
+    <!-- For the classes that assemble the node. -->
+    <allow pkg="(dev.weir.engine|org.apache.arrow|org.duckdb)" regex="true" local-only="true"/>
+    <subpackage name="protocol">
+      <allow pkg="dev.weir.engine.(protocol|gateway|analyzer|execution|load|write|result)" regex="true"/>
+      <subpackage name="flight">
+        <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
+      </subpackage>
+      <subpackage name="rest">
+        <allow pkg="(jakarta|io.smallrye|org.eclipse.microprofile)" regex="true"/>
+      </subpackage>
     </subpackage>
-    <subpackage name="duck">
-      <allow pkg="org.(apache.arrow|apache.parquet|duckdb)" regex="true"/>
+    <subpackage name="gateway">
+      <allow pkg="dev.weir.engine.(gateway|analyzer|planner|execution|cache|command|session|result)" regex="true"/>
+      <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
     </subpackage>
-    <subpackage name="files">
-      <allow pkg="org.apache.parquet"/>
+    <subpackage name="analyzer">
+      <allow pkg="dev.weir.engine.(analyzer|session)" regex="true"/>
+      <subpackage name="parse">
+        <allow pkg="org.apache.commons.text"/>
+      </subpackage>
     </subpackage>
-    <subpackage name="input">
-      <allow pkg="io.airlift.compress.zstd"/>
-      <allow pkg="(com.fasterxml.aalto|javax.xml.stream|org.apache.commons.compress)" regex="true"/>
-      <allow pkg="org.mozilla.universalchardet"/>
+    <subpackage name="planner">
+      <allow pkg="dev.weir.engine.(analyzer|planner)" regex="true"/>
     </subpackage>
-    <subpackage name="sql">
-      <allow pkg="org.apache.commons.text"/>
+    <subpackage name="execution">
+      <allow pkg="dev.weir.engine.(analyzer|planner|execution|federation|session|result)" regex="true"/>
+      <subpackage name="duckdb">
+        <allow pkg="org.(apache.arrow|apache.parquet|duckdb)" regex="true"/>
+      </subpackage>
     </subpackage>
-    <subpackage name="upload">
-      <allow pkg="org.apache.commons.compress"/>
+    <subpackage name="cache">
+      <allow pkg="dev.weir.engine.(analyzer|planner|execution|cache)" regex="true"/>
+      <subpackage name="file">
+        <allow pkg="org.apache.parquet"/>
+      </subpackage>
     </subpackage>
-    <subpackage name="outside">
+    <subpackage name="command">
+      <allow pkg="dev.weir.engine.(analyzer|command|federation|load|write|session)" regex="true"/>
+    </subpackage>
+    <subpackage name="write">
+      <allow pkg="dev.weir.engine.(analyzer|execution|write|session)" regex="true"/>
+      <allow pkg="(org.duckdb|com.google.common.util.concurrent)" regex="true"/>
+    </subpackage>
+    <subpackage name="load">
+      <allow pkg="dev.weir.engine.(analyzer|execution|load|write|session)" regex="true"/>
+      <allow pkg="(org.duckdb|org.apache.commons.compress)" regex="true"/>
+      <subpackage name="reader">
+        <allow pkg="(com.fasterxml.aalto|javax.xml.stream|io.airlift.compress.zstd|org.mozilla.universalchardet)" regex="true"/>
+      </subpackage>
+    </subpackage>
+    <subpackage name="federation">
+      <allow pkg="dev.weir.engine.(analyzer|federation)" regex="true"/>
       <allow pkg="(org.postgresql|org.mariadb.jdbc|io.trino.jdbc)" regex="true"/>
     </subpackage>
-    <subpackage name="(query|write)" regex="true">
-      <allow pkg="org.duckdb"/>
-      <allow pkg="com.google.common.util.concurrent"/>
+    <subpackage name="result">
+      <allow pkg="dev.weir.engine.(analyzer|result)" regex="true"/>
+      <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
     </subpackage>
-    <subpackage name="server">
-      <allow pkg="(jakarta|io.smallrye|org.eclipse.microprofile)" regex="true"/>
+    <subpackage name="session">
+      <allow pkg="dev.weir.engine.(analyzer|session)" regex="true"/>
+      <allow pkg="org.duckdb"/>
     </subpackage>
   </subpackage>
 
   <subpackage name="web">
-    <allow pkg="dev.weir.(web|crds|database|queue|report)" regex="true"/>
+    <allow pkg="dev.weir.(web|content|crds|database|queue|report)" regex="true"/>
     <subpackage name="api">
-      <!-- Annotations for the API's description; they need no server. -->
+      <!-- OpenAPI annotations; they need no server. -->
       <allow pkg="org.eclipse.microprofile.openapi"/>
     </subpackage>
     <subpackage name="background">
@@ -170,7 +219,7 @@
         <allow pkg="org.(apache.hc|opensearch.client)" regex="true"/>
       </subpackage>
     </subpackage>
-    <subpackage name="together">
+    <subpackage name="collaboration">
       <allow pkg="org.graalvm.polyglot"/>
     </subpackage>
     <subpackage name="catalog">
@@ -184,36 +233,32 @@
 
   <subpackage name="worker">
     <allow pkg="dev.weir.(worker|crds|database|queue|report|storage)" regex="true"/>
-    <!-- For the class that puts the node together. -->
+    <!-- For the class that assembles the node. -->
     <allow pkg="org.apache.iceberg" local-only="true"/>
     <subpackage name="report">
       <allow pkg="(jakarta.(activation|mail)|okhttp3|org.eclipse.angus.mail)" regex="true"/>
       <allow pkg="io.smallrye.common.net"/>
     </subpackage>
-    <subpackage name="upkeep">
+    <subpackage name="maintenance">
       <allow pkg="org.apache.iceberg"/>
     </subpackage>
   </subpackage>
 
-  <subpackage name="local">
-    <allow pkg="dev.weir.(local|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
-    <subpackage name="cli">
-      <allow pkg="picocli"/>
-      <allow pkg="org.apache.commons.compress"/>
+  <subpackage name="server">
+    <allow pkg="dev.weir.(server|client|config|content|datadir|crds|storage|database|queue|report|meta|engine|web|worker)" regex="true"/>
+    <subpackage name="component">
+      <allow pkg="(io.netty|org.apache.iceberg)" regex="true"/>
     </subpackage>
-    <subpackage name="config">
-      <allow pkg="(io.smallrye.config|io.quarkus.runtime.configuration|org.eclipse.microprofile.config)" regex="true"/>
-    </subpackage>
-    <subpackage name="role">
-      <allow pkg="io.netty"/>
-      <allow pkg="org.apache.iceberg"/>
-    </subpackage>
-    <subpackage name="server">
-      <allow pkg="(jakarta|io.(quarkus|smallrye|vertx)|org.eclipse.microprofile)" regex="true"/>
-      <allow pkg="org.apache.iceberg"/>
+    <subpackage name="app">
+      <allow pkg="(jakarta|io.(quarkus|smallrye|vertx)|org.(eclipse.microprofile|apache.iceberg))" regex="true"/>
       <!-- Sets the level of the logging backend before Quarkus does; SLF4J has no API for that. -->
-      <file name="EarlyCompute"><allow pkg="java.util.logging"/></file>
+      <file name="EarlyComputeStarter"><allow pkg="java.util.logging"/></file>
     </subpackage>
+  </subpackage>
+
+  <subpackage name="cli">
+    <allow pkg="dev.weir.(cli|client|config|datadir|crds|storage)" regex="true"/>
+    <allow pkg="(picocli|org.apache.commons.compress)" regex="true"/>
   </subpackage>
 
   <subpackage name="bench">
@@ -225,11 +270,16 @@
   <subpackage name="e2e">
     <allow pkg="dev.weir.e2e"/>
     <allow pkg="io.fabric8.kubernetes"/>
-    <allow pkg="(org.(apache.commons.compress|bouncycastle|tukaani.xz)|picocli)" regex="true"/>
+    <allow pkg="(org.(apache.commons.compress|bouncycastle|tukaani.xz))" regex="true"/>
+  </subpackage>
+
+  <subpackage name="dist">
+    <allow pkg="dev.weir.(dist|e2e.cluster)" regex="true"/>
+    <allow pkg="(io.fabric8.kubernetes|org.(apache.commons.compress|bouncycastle|tukaani.xz)|picocli)" regex="true"/>
   </subpackage>
 
   <subpackage name="operator">
-    <allow pkg="dev.weir.(operator|crds)" regex="true"/>
+    <allow pkg="dev.weir.(operator|client|crds)" regex="true"/>
     <allow pkg="io.(fabric8.kubernetes|javaoperatorsdk)" regex="true"/>
     <subpackage name="admission">
       <allow pkg="com.sun.net.httpserver"/>
@@ -242,7 +292,7 @@
     </subpackage>
   </subpackage>
 
-  <!-- A module that is not listed above: nothing, until it is. -->
+  <!-- A module that is not listed above may import nothing. -->
   <subpackage name="[^.]+" regex="true" strategyOnMismatch="disallowed">
     <disallow pkg=".*" regex="true"/>
   </subpackage>

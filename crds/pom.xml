@@ -5,14 +5,13 @@
   <artifactId>crds</artifactId>
   <packaging>jar</packaging>
   <name>Weir: custom resources</name>
-  <description>The eight kinds: specification, status, validation, YAML, and the appliers that make content true.</description>
+  <description>The eight kinds: specification, status, validation and YAML.</description>
   <dependencies>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>crd-generator-api-v2</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>sql</artifactId></dependency>

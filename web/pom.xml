@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>queue</artifactId></dependency>
@@ -59,7 +60,7 @@
               <arguments>
                 <argument>${project.basedir}/ui/build.sh</argument>
                 <argument>notebook</argument>
-                <argument>${project.build.outputDirectory}/dev/weir/web/together</argument>
+                <argument>${project.build.outputDirectory}/dev/weir/web/collaboration</argument>
               </arguments>
             </configuration>
           </execution>

@@ -2,7 +2,7 @@ package dev.weir.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.bench.figure.FreshStatements;
+import dev.weir.bench.measurement.FreshStatements;
 import dev.weir.bench.peer.DuckPeer;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

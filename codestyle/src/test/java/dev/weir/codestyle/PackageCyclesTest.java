@@ -8,12 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Reads the class files of every module, tests excepted. */
 class PackageCyclesTest {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
+  private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
   @Test
   void shouldHaveNoPackageCycles() throws IOException {
@@ -31,11 +32,11 @@ class PackageCyclesTest {
   }
 
   private static List<Path> classFolders() throws IOException {
-    try (Stream<Path> modules = Files.list(ROOT)) {
-      return modules
-          .map(module -> module.resolve("target/classes"))
-          .filter(Files::isDirectory)
-          .toList();
-    }
+    return MODULE
+        .matcher(Files.readString(ROOT.resolve("pom.xml")))
+        .results()
+        .map(module -> ROOT.resolve(module.group(1)).resolve("target/classes"))
+        .filter(Files::isDirectory)
+        .toList();
   }
 }

@@ -1,17 +1,17 @@
 package dev.weir.engine;
 
+import dev.weir.contracts.component.PartToken;
 import dev.weir.contracts.config.CacheStrategy;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.contracts.part.PartToken;
-import dev.weir.engine.compute.ComputeDoor;
-import dev.weir.engine.compute.NodeDisks;
-import dev.weir.engine.compute.OwnTables;
-import dev.weir.engine.compute.ParsedQueries;
-import dev.weir.engine.resolve.NoRelations;
-import dev.weir.engine.warm.TableWarmer;
+import dev.weir.engine.analyzer.resolve.NoRelations;
+import dev.weir.engine.cache.warm.TableWarmer;
+import dev.weir.engine.gateway.remote.ComputeDoor;
+import dev.weir.engine.gateway.remote.NodeDisks;
+import dev.weir.engine.gateway.remote.OwnTables;
+import dev.weir.engine.gateway.remote.ParsedQueries;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
 import org.apache.iceberg.io.FileIO;

@@ -1,10 +1,10 @@
 package dev.weir.meta;
 
+import dev.weir.contracts.component.KeepAlive;
+import dev.weir.contracts.component.PartTls;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.part.KeepAlive;
-import dev.weir.contracts.part.PartTls;
 import dev.weir.meta.service.MetaServiceEndpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;

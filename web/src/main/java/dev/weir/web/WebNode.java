@@ -1,5 +1,9 @@
 package dev.weir.web;
 
+import dev.weir.content.ContentCache;
+import dev.weir.content.ContentWriter;
+import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
@@ -29,16 +33,12 @@ import dev.weir.web.catalog.MetaCalls;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
-import dev.weir.web.content.ContentCache;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.ContentIndex;
 import dev.weir.web.content.ContentShelf;
-import dev.weir.web.content.ContentWriter;
 import dev.weir.web.content.VisitLog;
 import dev.weir.web.dashboard.DashboardFiles;
-import dev.weir.web.dashboard.DashboardLibrary;
 import dev.weir.web.dashboard.Dashboards;
-import dev.weir.web.dashboard.LoadedDashboard;
 import dev.weir.web.dashboard.Thumbnails;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.home.HomeService;

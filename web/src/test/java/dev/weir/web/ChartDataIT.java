@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.FilterValue;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.api.FilterOption;
 import dev.weir.web.api.FilterOptions;
-import dev.weir.web.api.FilterValue;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWarehouse;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.FilterValue;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.database.ContentKind;
-import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.api.DashboardAnswer;
-import dev.weir.web.api.FilterValue;
 import dev.weir.web.api.HitKind;
 import dev.weir.web.api.HomeAnswer;
 import dev.weir.web.api.SearchHit;

@@ -1,4 +1,4 @@
-/** Statements that are not queries: DDL, DML, SHOW. */
+/** Runs parsed statements: what there is, who may do what, and what SHOW tells. */
 @NullMarked
 package dev.weir.engine.command;
 

@@ -1,11 +1,11 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.engine.command.AccessCommand;
-import dev.weir.engine.command.Command;
-import dev.weir.engine.command.ConnectionCommand;
-import dev.weir.engine.command.DataCommand;
-import dev.weir.engine.command.TableCommand;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.analyzer.command.AccessCommand;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.ConnectionCommand;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.session.QueryContext;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,16 +1,16 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.command.CommandResult;
-import dev.weir.engine.duck.ArrowRun;
-import dev.weir.engine.duck.DuckSession;
-import dev.weir.engine.duck.EnginePlan;
-import dev.weir.engine.duck.RunProfile;
-import dev.weir.engine.duck.SessionDescription;
-import dev.weir.engine.explain.BytesRead;
-import dev.weir.engine.explain.Explanation;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.execution.duckdb.ArrowRun;
+import dev.weir.engine.execution.duckdb.DuckSession;
+import dev.weir.engine.execution.duckdb.EnginePlan;
+import dev.weir.engine.execution.duckdb.RunProfile;
+import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.execution.explain.BytesRead;
+import dev.weir.engine.execution.explain.Explanation;
 import dev.weir.engine.result.BatchSink;
-import dev.weir.engine.sql.ParsedStatement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

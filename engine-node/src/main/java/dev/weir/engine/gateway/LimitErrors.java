@@ -3,7 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.weir.engine.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.engine.resolve.Resolution;
-import dev.weir.engine.sql.ParsedStatement;
-import dev.weir.engine.sql.SyntaxTree;
-import dev.weir.engine.sql.TableReference;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.Resolution;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.engine.plan.PlannedTable;
-import dev.weir.engine.plan.StatementPlan;
+import dev.weir.engine.planner.PlannedTable;
+import dev.weir.engine.planner.StatementPlan;
 import java.util.List;
 import org.apache.iceberg.ContentFile;
 

@@ -1,8 +1,8 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.result.BatchSink;
-import dev.weir.engine.sql.Dialect;
 import java.io.IOException;
 import java.util.function.DoubleSupplier;
 

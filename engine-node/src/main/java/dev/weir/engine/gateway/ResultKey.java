@@ -2,9 +2,9 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.resolve.Resolution;
-import dev.weir.engine.sql.ParsedStatement;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.session.QueryContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

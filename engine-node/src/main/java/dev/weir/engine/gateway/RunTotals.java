@@ -1,6 +1,6 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.engine.duck.RunProfile;
+import dev.weir.engine.execution.duckdb.RunProfile;
 
 /**
  * What a run took.

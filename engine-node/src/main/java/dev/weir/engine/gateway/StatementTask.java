@@ -1,10 +1,10 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.meta.v1.ClusterDefinition;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.resolve.Resolution;
-import dev.weir.engine.sql.Dialect;
-import dev.weir.engine.sql.ParsedStatement;
+import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.session.QueryContext;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,10 +4,10 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.Command;
-import dev.weir.engine.command.CommandRunner;
-import dev.weir.engine.sql.ParsedStatement;
-import dev.weir.engine.sql.StatementParser;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.StatementParser;
 import java.nio.charset.StandardCharsets;
 
 /** Statements by their text, parsed once. Bounded. Thread-safe. */

@@ -1,7 +1,7 @@
 package dev.weir.engine.result;
 
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.sql.SqlType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

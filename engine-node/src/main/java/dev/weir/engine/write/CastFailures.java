@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import java.sql.SQLException;
 import org.apache.iceberg.types.Types;
 

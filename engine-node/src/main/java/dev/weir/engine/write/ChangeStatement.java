@@ -1,8 +1,8 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.engine.command.DataCommand.Assignment;
-import dev.weir.engine.command.SqlSlice;
+import dev.weir.engine.analyzer.command.DataCommand.Assignment;
+import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -23,7 +23,7 @@ public final class CommitFailures {
   private CommitFailures() {}
 
   /** Whether somebody else changed the table, so that the statement can be tried again. */
-  static boolean isConflict(RuntimeException failure) {
+  public static boolean isConflict(RuntimeException failure) {
     return failure instanceof CommitFailedException || failure instanceof ValidationException;
   }
 

@@ -3,9 +3,9 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.command.StatementText;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.contracts.script.StatementText;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.session.QueryContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The parameters of the slices are numbered anew: the engine wants them without gaps. With rows
  * of parameters they are columns of those.
  */
-final class ComposedSql {
+public final class ComposedSql {
   private final @Nullable ParameterRows rows;
   private final StringBuilder text = new StringBuilder();
   private final List<Part> parts = new ArrayList<>();
@@ -37,23 +37,23 @@ final class ComposedSql {
   private record Part(int start, int end, StatementText statement, int offset) {}
 
   /** For a statement that has its parameters once. */
-  ComposedSql() {
+  public ComposedSql() {
     this(null);
   }
 
   /**
    * @param rows null: the statement has its parameters once
    */
-  ComposedSql(@Nullable ParameterRows rows) {
+  public ComposedSql(@Nullable ParameterRows rows) {
     this.rows = rows;
   }
 
-  ComposedSql add(String own) {
+  public ComposedSql add(String own) {
     text.append(own);
     return this;
   }
 
-  ComposedSql add(SqlSlice slice) {
+  public ComposedSql add(SqlSlice slice) {
     int from = 0;
     for (SqlSlice.Parameter parameter : slice.parameters()) {
       addPart(slice, from, slice.text().substring(from, parameter.offset()));
@@ -127,7 +127,7 @@ final class ComposedSql {
    *
    * @throws WeirException BAD_REQUEST when one has no value
    */
-  QueryContext bind(QueryContext context) {
+  public QueryContext bind(QueryContext context) {
     List<@Nullable Object> given = context.request().parameters();
     List<@Nullable Object> values = new ArrayList<>();
     for (Parameter parameter : parameters) {

@@ -22,7 +22,7 @@ import org.duckdb.DuckDBConnection;
  * Writes the rows of a query as data files: sorted Parquet, ZSTD, with field ids, split at the
  * target size, and their statistics counted on the way. Stateless.
  */
-final class DataFileWriter {
+public final class DataFileWriter {
 
   /** More files than that are cut while they are written, at the cost of their order. */
   private static final int CUTS_MAX = 64;
@@ -39,7 +39,7 @@ final class DataFileWriter {
    * @param folder empty or not there
    * @return the files, in the order of their rows; none when there is no row
    */
-  static List<WrittenFile> write(
+  public static List<WrittenFile> write(
       StatementRun run, DuckDBConnection connection, String source, TableLayout layout, Path folder)
       throws SQLException, InterruptedException {
     String order =

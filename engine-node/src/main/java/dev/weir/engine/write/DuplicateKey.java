@@ -9,10 +9,10 @@ import java.util.stream.IntStream;
  *
  * @param values of the columns, cast to VARCHAR by the SQL engine
  */
-record DuplicateKey(List<String> columns, List<String> values) {
+public record DuplicateKey(List<String> columns, List<String> values) {
 
   /** The cause of a PRIMARY_KEY_DUPLICATE failure, from which a load finds the rows. */
-  static final class Found extends Exception {
+  public static final class Found extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final transient DuplicateKey key;
@@ -22,7 +22,7 @@ record DuplicateKey(List<String> columns, List<String> values) {
       this.key = key;
     }
 
-    DuplicateKey key() {
+    public DuplicateKey key() {
       return key;
     }
   }

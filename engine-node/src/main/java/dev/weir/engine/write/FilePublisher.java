@@ -15,7 +15,7 @@ import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.Table;
 
 /** Puts files in the making beside the table's, where a commit can name them. Thread-safe. */
-final class FilePublisher {
+public final class FilePublisher {
   private final ObjectStore store;
 
   FilePublisher(ObjectStore store) {
@@ -26,8 +26,8 @@ final class FilePublisher {
    * Moves the files to the table's data folder. Their places are journalled first, so that a killed
    * process leaves no bytes that nobody knows of.
    */
-  List<DataFile> publish(Table table, List<WrittenFile> files, String queryId, StagedWork work)
-      throws IOException {
+  public List<DataFile> publish(
+      Table table, List<WrittenFile> files, String queryId, StagedWork work) throws IOException {
     MetricsConfig metrics = MetricsConfig.forTable(table);
     List<String> locations = new ArrayList<>();
     for (int i = 0; i < files.size(); i++) {

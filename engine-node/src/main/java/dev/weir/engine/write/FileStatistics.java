@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.duck.PrintedValue;
+import dev.weir.engine.execution.duckdb.PrintedValue;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.DataCommand;
-import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.query.SqlSession;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.write.QuerySource.OpenQuery;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The query of an INSERT, written so that each value of a VALUES list reaches its column without
  * passing through the type of another row's value. Immutable.
  */
-final class InsertRows {
+public final class InsertRows {
   /** A column with literals of only one of these kinds has a common type that changes none. */
   private static final List<Pattern> UNIFORM_LITERALS =
       List.of(Pattern.compile("(?i)null|'[^']*+'"), Pattern.compile("(?i)null|-?[0-9]{1,18}"));
@@ -34,9 +34,9 @@ final class InsertRows {
    */
   private final BitSet mixed = new BitSet();
 
-  InsertRows(DataCommand.Insert insert, TableLayout layout) {
+  public InsertRows(DataCommand.Insert insert, TableLayout layout) {
     this.query = insert.query();
-    this.targets = DataStatements.columns(insert, layout).stream().map(layout::column).toList();
+    this.targets = InsertColumns.of(insert, layout).stream().map(layout::column).toList();
     ValuesList list = ValuesList.of(query);
     // A row of another length fails later, with a message about the number of values.
     this.values =
@@ -63,7 +63,7 @@ final class InsertRows {
   }
 
   /** Appends the query to {@code sql} and returns {@code sql}. */
-  ComposedSql addTo(ComposedSql sql) {
+  public ComposedSql addTo(ComposedSql sql) {
     if (values == null || mixed.isEmpty()) {
       return sql.add(query);
     }
@@ -87,7 +87,7 @@ final class InsertRows {
    * Adds the row and the column to the failure of a cast that {@link #addTo} wrote. Call it after
    * the statement's session is closed: it opens another.
    */
-  WeirException explain(WeirException failure, SessionOpener sessions, QueryContext context)
+  public WeirException explain(WeirException failure, SessionOpener sessions, QueryContext context)
       throws InterruptedException {
     Throwable root = failure;
     while (root instanceof WeirException) {

@@ -15,7 +15,7 @@ import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
 /** Holds rows against the primary key and NOT NULL of their table. Stateless. */
-final class KeyCheck {
+public final class KeyCheck {
 
   private KeyCheck() {}
 
@@ -32,7 +32,7 @@ final class KeyCheck {
         .findFirst();
   }
 
-  static WeirException nullValue(Types.NestedField field, boolean key, long row) {
+  public static WeirException nullValue(Types.NestedField field, boolean key, long row) {
     String where = row > 0 ? "row " + row + " has" : "a row has";
     return key
         ? new WeirException(

@@ -1,7 +1,7 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.duck.FileRows;
-import dev.weir.engine.duck.FileRows.Source;
+import dev.weir.engine.execution.duckdb.FileRows;
+import dev.weir.engine.execution.duckdb.FileRows.Source;
 import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.sql.SQLException;

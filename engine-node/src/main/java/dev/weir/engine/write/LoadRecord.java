@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id what the sender calls the load; null: it is not recorded
  */
-record LoadRecord(@Nullable String id) {
+public record LoadRecord(@Nullable String id) {
   /** What the names of these properties start with; the id follows. */
-  static final String PREFIX = "weir.loaded.";
+  public static final String PREFIX = "weir.loaded.";
 
   /** A load that may happen any number of times. */
-  static final LoadRecord NONE = new LoadRecord(null);
+  public static final LoadRecord NONE = new LoadRecord(null);
 
   /** Loads that one table remembers: each commit writes them all. */
-  static final int RECORDS_MAX = 2_000;
+  public static final int RECORDS_MAX = 2_000;
 
   private static final int ID_LENGTH_MAX = 2_000;
 
-  LoadRecord {
+  public LoadRecord {
     if (id != null && (id.isBlank() || id.length() > ID_LENGTH_MAX)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -42,7 +42,7 @@ record LoadRecord(@Nullable String id) {
    *
    * @throws WeirException BAD_REQUEST when it has not and the table can remember no more
    */
-  boolean isIn(Table table) {
+  public boolean isIn(Table table) {
     if (id == null) {
       return false;
     }

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.command.SqlSlice;
+import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;

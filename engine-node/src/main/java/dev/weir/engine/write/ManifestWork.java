@@ -11,14 +11,14 @@ import org.apache.iceberg.util.ThreadPools;
  * ms whether it is done ({@code org.apache.iceberg.util.Tasks}), about five times in a commit; that
  * is worth it only where many manifests are far away.
  */
-final class ManifestWork {
+public final class ManifestWork {
   private static final int FEW = 4;
   private static final ExecutorService CALLER = MoreExecutors.newDirectExecutorService();
 
   private ManifestWork() {}
 
   /** The calling thread or Iceberg's pool; nobody may shut it down. */
-  static ExecutorService of(Table table) {
+  public static ExecutorService of(Table table) {
     Snapshot now = table.currentSnapshot();
     boolean here = table.location().startsWith("file:");
     return here || now == null || now.allManifests(table.io()).size() <= FEW

@@ -1,10 +1,10 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.duck.FieldMapping;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.execution.duckdb.FieldMapping;
+import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * what is missing the column's default. When a conversion fails it looks for the row and column
  * that did.
  */
-class MappedSource implements RowSource {
+public class MappedSource implements RowSource {
   private final DuckDBConnection connection;
   private final String relation;
   private final @Nullable String line;
@@ -40,8 +40,8 @@ class MappedSource implements RowSource {
    * @param sent expression for the value before any conversion; null if it is not checked for loss,
    *     as the values of SQL statements are not
    */
-  record Column(String expression, String engineType, @Nullable String sent) {
-    Column(String expression, String engineType) {
+  public record Column(String expression, String engineType, @Nullable String sent) {
+    public Column(String expression, String engineType) {
       this(expression, engineType, null);
     }
   }
@@ -53,7 +53,7 @@ class MappedSource implements RowSource {
    * @param failures what a failure means when no single value is to blame
    * @param onClose gives back what the source holds
    */
-  MappedSource(
+  public MappedSource(
       DuckDBConnection connection,
       String relation,
       @Nullable String line,
@@ -190,7 +190,7 @@ class MappedSource implements RowSource {
   }
 
   /** The positions, such as {@code line 4}, of the first rows that have the key. */
-  List<String> findRows(StatementRun run, TableLayout layout, DuplicateKey key, int rowsMax)
+  public List<String> findRows(StatementRun run, TableLayout layout, DuplicateKey key, int rowsMax)
       throws SQLException, InterruptedException {
     List<String> conditions = new ArrayList<>();
     for (int i = 0; i < key.columns().size(); i++) {
@@ -244,7 +244,7 @@ class MappedSource implements RowSource {
   }
 
   /** Names and types of a relation's columns, in order. */
-  static List<Map.Entry<String, String>> describe(
+  public static List<Map.Entry<String, String>> describe(
       StatementRun run, DuckDBConnection connection, String query)
       throws SQLException, InterruptedException {
     return run.query(

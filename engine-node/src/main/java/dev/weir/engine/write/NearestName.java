@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.sql.Similarity;
+import dev.weir.engine.analyzer.parse.Similarity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

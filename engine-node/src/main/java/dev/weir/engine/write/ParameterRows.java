@@ -1,9 +1,9 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.command.Command;
-import dev.weir.engine.command.DataCommand;
-import dev.weir.engine.command.DataCommand.Assignment;
-import dev.weir.engine.command.SqlSlice;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DataCommand.Assignment;
+import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
@@ -29,7 +29,7 @@ public record ParameterRows(Path file, List<String> types) {
   private static final String ROW = "weir_parameter_row";
 
   /** Number of the row, from 0. */
-  static final String NUMBER = NAME + "." + ROW;
+  public static final String NUMBER = NAME + "." + ROW;
 
   /**
    * Whether the statement does the same to all rows at once as to one after the other: it must not
@@ -78,7 +78,7 @@ public record ParameterRows(Path file, List<String> types) {
   }
 
   /** A relation of the same columns without rows: what a query is checked with. */
-  String standIn() {
+  public String standIn() {
     return "(SELECT "
         + IntStream.range(0, types.size())
             .mapToObj(i -> "CAST(NULL AS " + types.get(i) + ") AS " + COLUMN + i + ", ")

@@ -126,7 +126,8 @@ final class PartitionSql {
   }
 
   /**
-   * The value that a partition is made of, as {@link dev.weir.engine.duck.PrintedValue} reads it.
+   * The value that a partition is made of, as {@link dev.weir.engine.execution.duckdb.PrintedValue}
+   * reads it.
    */
   static String printed(TableLayout layout, PartitionField field) {
     TypeID type = layout.schema().findType(field.sourceId()).typeId();

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.duck.PrintedValue;
+import dev.weir.engine.execution.duckdb.PrintedValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.duckdb.DuckDBConnection;
  * The SQL engine puts rows of a partition together ({@link PartitionSql}); which partition that is,
  * Iceberg's own transforms tell of one of its rows. Stateless.
  */
-final class Partitions {
+public final class Partitions {
   /** Partitions that one statement may write to: each gets a file or more of its own. */
   static final int PARTITIONS_MAX = 2_000;
 
@@ -41,7 +41,7 @@ final class Partitions {
    * @return the files themselves where there is nothing to split
    * @throws WeirException TOO_MANY_PARTITIONS
    */
-  static List<WrittenFile> split(
+  public static List<WrittenFile> split(
       StatementRun run,
       DuckDBConnection connection,
       List<WrittenFile> files,

@@ -2,10 +2,10 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.query.SqlSession;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
 import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.Map;

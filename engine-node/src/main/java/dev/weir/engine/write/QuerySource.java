@@ -1,11 +1,11 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.lineage.QuerySources;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.query.SqlSession;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.lineage.QuerySources;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rows of a query inside a statement, on a session that sees what the caller may see. Stateless.
  */
-final class QuerySource {
+public final class QuerySource {
 
   private QuerySource() {}
 
@@ -32,7 +32,7 @@ final class QuerySource {
    * @param columns name and type, in order
    * @param numbered whether another column follows them: the number of the row of parameters
    */
-  record OpenQuery(
+  public record OpenQuery(
       SqlSession session, String sql, List<Map.Entry<String, String>> columns, boolean numbered) {
 
     /** The query as a relation whose columns are c0, c1 and so on: its own names may repeat. */
@@ -62,7 +62,7 @@ final class QuerySource {
      * @param replaced whether nothing is left of what is in the table
      * @param tableColumns null for a column of the query that none gets
      */
-    void tell(
+    public void tell(
         Progress progress,
         TableIdentifier table,
         boolean replaced,
@@ -72,7 +72,7 @@ final class QuerySource {
     }
 
     /** The source that gives its columns, in order, to those of the table. */
-    MappedSource to(List<String> tableColumns) {
+    public MappedSource to(List<String> tableColumns) {
       Map<String, MappedSource.Column> mapped = new LinkedHashMap<>();
       for (int i = 0; i < tableColumns.size(); i++) {
         mapped.put(
@@ -103,7 +103,7 @@ final class QuerySource {
   }
 
   /** Opens the query; its failures carry their place in the whole statement. */
-  static OpenQuery open(
+  public static OpenQuery open(
       SessionOpener opener, QueryContext context, ComposedSql query, StatementRun run)
       throws InterruptedException {
     SqlSession session;

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.iceberg.catalog.TableIdentifier;

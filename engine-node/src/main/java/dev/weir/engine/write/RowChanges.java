@@ -5,12 +5,12 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.command.DataCommand;
-import dev.weir.engine.command.DataCommand.Assignment;
-import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DataCommand.Assignment;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.KeyedRewrite.Keys;
 import dev.weir.engine.write.KeyedRewrite.Outcome;
 import dev.weir.engine.write.QuerySource.OpenQuery;
@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
  * changed rows; all of it is one commit that fails when anybody else has changed the table since,
  * and is then tried again from the query on. Thread-safe.
  */
-final class RowChanges {
+public final class RowChanges {
   private final TableWriter writer;
   private final RowReplacement replacement;
   private final Catalogs catalogs;
   private final TableAccess access;
   private final SessionOpener sessions;
 
-  RowChanges(
+  public RowChanges(
       TableWriter writer,
       RowReplacement replacement,
       Catalogs catalogs,
@@ -61,7 +61,7 @@ final class RowChanges {
    *
    * @param rows of parameters, for each of which the statement is meant; null: it has them once
    */
-  WriteResult delete(
+  public WriteResult delete(
       DataCommand.Delete delete,
       @Nullable ParameterRows rows,
       QueryContext context,
@@ -75,7 +75,7 @@ final class RowChanges {
   }
 
   /** Deletes every row. */
-  WriteResult truncate(DataCommand.Truncate truncate, QueryContext context)
+  public WriteResult truncate(DataCommand.Truncate truncate, QueryContext context)
       throws InterruptedException {
     Relation relation = require(truncate.table(), Privilege.DELETE, context);
     if (!context.caller().admin() && relation.getPolicy().getRowFiltersCount() > 0) {
@@ -94,7 +94,7 @@ final class RowChanges {
    *
    * @param rows as for {@link #delete}
    */
-  WriteResult update(
+  public WriteResult update(
       DataCommand.Update update,
       @Nullable ParameterRows rows,
       QueryContext context,

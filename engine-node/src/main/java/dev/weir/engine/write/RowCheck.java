@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Relation;
-import dev.weir.engine.query.SessionOpener;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,12 +18,12 @@ import org.duckdb.DuckDBConnection;
  * @param table that is written
  * @param filter predicate over its columns; empty: the caller sees every row
  */
-record RowCheck(TableIdentifier table, String filter) {
+public record RowCheck(TableIdentifier table, String filter) {
 
   /**
    * @throws WeirException PERMISSION_DENIED when the row filter cannot be used
    */
-  static RowCheck of(Relation relation, SessionOpener sessions) {
+  public static RowCheck of(Relation relation, SessionOpener sessions) {
     TableIdentifier table = TableAccess.identifier(relation);
     return new RowCheck(table, sessions.rowFilter(table, relation.getPolicy()));
   }
@@ -34,7 +34,7 @@ record RowCheck(TableIdentifier table, String filter) {
    *
    * @throws WeirException PERMISSION_DENIED
    */
-  static void requireWhole(Relation relation) {
+  public static void requireWhole(Relation relation) {
     boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
     if (filtered || relation.getPolicy().getColumnMasksCount() > 0) {
       throw new WeirException(

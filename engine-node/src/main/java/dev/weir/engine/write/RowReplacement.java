@@ -2,8 +2,8 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.KeyedRewrite.Keys;
 import dev.weir.engine.write.KeyedRewrite.Outcome;
 import dev.weir.sql.SqlText;
@@ -30,11 +30,11 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Adds rows in the place of those that have their keys. Thread-safe. */
-final class RowReplacement {
+public final class RowReplacement {
   private final TableWriter writer;
   private final KeyedRewrite rewrite;
 
-  RowReplacement(TableWriter writer) {
+  public RowReplacement(TableWriter writer) {
     this.writer = writer;
     this.rewrite = new KeyedRewrite(writer.stored());
   }
@@ -49,7 +49,7 @@ final class RowReplacement {
    * @param record of the load that brings them; one that has happened meanwhile writes nothing
    * @return how many rows were written
    */
-  WriteResult replace(
+  public WriteResult replace(
       Table table, RowSource source, LoadRecord record, QueryContext context, Progress progress)
       throws InterruptedException {
     List<String> omitted = source.omittedColumns(TableLayout.of(table));

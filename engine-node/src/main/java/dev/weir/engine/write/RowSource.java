@@ -1,14 +1,14 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.session.QueryContext;
 import java.sql.SQLException;
 import java.util.List;
 import org.duckdb.DuckDBConnection;
 
 /** Rows that are to be written: a query and the open connection that it runs on. */
-interface RowSource extends AutoCloseable {
+public interface RowSource extends AutoCloseable {
 
   /** Owned by the source. */
   DuckDBConnection connection();

@@ -3,10 +3,10 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.command.DataCommand.Insert;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.DataCommand.Insert;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.QuerySource.OpenQuery;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
@@ -22,7 +22,7 @@ import org.apache.iceberg.types.Types;
  * are to be, which take the place of those with their keys in one commit. When somebody else has
  * changed the table meanwhile, it begins again with the query. Thread-safe.
  */
-final class RowUpserts {
+public final class RowUpserts {
   private static final int TURNS = 64;
 
   /** Statements of this process that would only be in each other's way wait for their turn. */
@@ -37,7 +37,7 @@ final class RowUpserts {
   /**
    * @param attemptsMax how often a statement is tried when others are faster
    */
-  RowUpserts(
+  public RowUpserts(
       RowReplacement replacement, Catalogs catalogs, SessionOpener sessions, int attemptsMax) {
     this.replacement = replacement;
     this.catalogs = catalogs;
@@ -45,7 +45,7 @@ final class RowUpserts {
     this.attemptsMax = attemptsMax;
   }
 
-  WriteResult run(Insert insert, Relation relation, QueryContext context, Progress progress)
+  public WriteResult run(Insert insert, Relation relation, QueryContext context, Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.identifier(relation);
     if (!insert.conflict().assignments().isEmpty()) {
@@ -83,11 +83,11 @@ final class RowUpserts {
       throws InterruptedException {
     TableLayout layout = TableLayout.of(table);
     RowReplacement.requireKey(layout);
-    List<String> columns = DataStatements.columns(insert, layout);
+    List<String> columns = InsertColumns.of(insert, layout);
     InsertRows values = new InsertRows(insert, layout);
     ComposedSql rows = values.addTo(new ComposedSql());
     OpenQuery given = open(rows, rows.bind(context), progress);
-    DataStatements.requireMatching(columns, given);
+    InsertColumns.requireMatching(columns, given);
     given.session().close();
     UpsertStatement statement =
         new UpsertStatement(name, insert, insert.conflict(), columns, values, layout);

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.command.SqlSlice;
+import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code VALUES (a, b)}, the query of most INSERTs. Stateless. */
-final class SingleRow {
+public final class SingleRow {
 
   private SingleRow() {}
 
   /** What is between the brackets; null when the query is another one, or has more rows. */
-  static @Nullable SqlSlice of(SqlSlice query) {
+  public static @Nullable SqlSlice of(SqlSlice query) {
     String sql = query.text();
     List<Token> tokens = SqlLexer.tokenize(sql);
     if (tokens.size() < 4 || !tokens.getFirst().isWord("VALUES")) {

@@ -2,20 +2,20 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.duck.EngineError;
+import dev.weir.engine.execution.duckdb.EngineError;
 import dev.weir.storage.StorageFailures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
 /** Failures of the SQL engine and of files as failures of Weir. Stateless. */
-final class SqlFailures {
+public final class SqlFailures {
   private static final int MESSAGE_MAX = 500;
 
   private SqlFailures() {}
 
   /** The kinds of exception that writing tells apart. */
-  enum Kind {
+  public enum Kind {
     CONVERSION,
     BINDER,
     INPUT,
@@ -25,7 +25,7 @@ final class SqlFailures {
     OTHER
   }
 
-  static Kind kindOf(SQLException failure) {
+  public static Kind kindOf(SQLException failure) {
     return switch (EngineError.of(failure).type()) {
       case "conversion", "out of range", "decimal", "divide by zero" -> Kind.CONVERSION;
       case "binder", "catalog", "parser", "mismatch type", "invalid type", "not implemented" ->
@@ -39,7 +39,7 @@ final class SqlFailures {
   }
 
   /** What the engine said, on one line, at most 500 characters. */
-  static String messageOf(SQLException failure) {
+  public static String messageOf(SQLException failure) {
     String text = EngineError.of(failure).message();
     int end = text.indexOf("\n\n");
     text = (end < 0 ? text : text.substring(0, end)).replaceAll("\\s+", " ").strip();
@@ -47,7 +47,7 @@ final class SqlFailures {
   }
 
   /** A failure of a write that no better explanation was found for. */
-  static WeirException of(SQLException failure, Path folder) {
+  public static WeirException of(SQLException failure, Path folder) {
     String message = messageOf(failure);
     return switch (kindOf(failure)) {
       case CONVERSION, INPUT -> new WeirException(ErrorCode.VALUE_ERROR, message, null, failure);
@@ -64,7 +64,7 @@ final class SqlFailures {
     };
   }
 
-  static WeirException of(IOException failure) {
+  public static WeirException of(IOException failure) {
     if (StorageFailures.isDiskFull(failure) || isDiskFull(String.valueOf(failure.getMessage()))) {
       return diskFull(failure);
     }

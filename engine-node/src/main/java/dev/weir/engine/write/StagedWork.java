@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Files of one statement in the making, and the journal of objects that it has put beside a table's
  * without having committed them. Thread-safe.
  */
-final class StagedWork implements AutoCloseable {
-  static final String JOURNAL = "journal";
+public final class StagedWork implements AutoCloseable {
+  public static final String JOURNAL = "journal";
   static final String UNDECIDED = "undecided";
 
   private final Path folder;
@@ -26,7 +26,7 @@ final class StagedWork implements AutoCloseable {
   }
 
   /** A path in the folder that nothing is at. */
-  Path newPath(String name) {
+  public Path newPath(String name) {
     return folder.resolve(name + "-" + next.incrementAndGet());
   }
 
@@ -46,7 +46,7 @@ final class StagedWork implements AutoCloseable {
   }
 
   /** What was journalled by a statement whose folder this was; older versions wrote locations. */
-  static List<String> journalled(Path folder) throws IOException {
+  public static List<String> journalled(Path folder) throws IOException {
     Path journal = folder.resolve(JOURNAL);
     return Files.exists(journal) ? Files.readAllLines(journal) : List.of();
   }

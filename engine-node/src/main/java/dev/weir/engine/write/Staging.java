@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * of its own and holds a lock in it, so that the next start tells what a killed process left from
  * what a living one is writing. Thread-safe.
  */
-final class Staging implements AutoCloseable {
+public final class Staging implements AutoCloseable {
   private static final String OWNER_LOCK = "owner.lock";
   private static final String PREFIX = "writer-";
 
@@ -31,7 +31,7 @@ final class Staging implements AutoCloseable {
     this.lock = lock;
   }
 
-  static Staging open(Path root) throws IOException {
+  public static Staging open(Path root) throws IOException {
     Path folder = root.resolve(PREFIX + UUID.randomUUID());
     Files.createDirectories(folder);
     FileChannel channel =
@@ -48,7 +48,7 @@ final class Staging implements AutoCloseable {
   }
 
   /** What processes that are gone have left in {@code root}. */
-  static List<Path> abandoned(Path root) throws IOException {
+  public static List<Path> abandoned(Path root) throws IOException {
     if (!Files.isDirectory(root)) {
       return List.of();
     }
@@ -73,7 +73,7 @@ final class Staging implements AutoCloseable {
     }
   }
 
-  static void deleteFolder(Path folder) throws IOException {
+  public static void deleteFolder(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
     }

@@ -4,16 +4,16 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.engine.command.Command;
-import dev.weir.engine.command.DataCommand;
-import dev.weir.engine.command.DataCommand.Assignment;
-import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.command.TableCommand;
-import dev.weir.engine.duck.ParameterTypes;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.query.SqlSession;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DataCommand.Assignment;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.execution.duckdb.ParameterTypes;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,7 +73,7 @@ public final class StatementParameters {
   private List<String> insert(DataCommand.Insert insert, QueryContext context) {
     Target target = target(insert.table(), Privilege.INSERT, context);
     TableLayout layout = target.layout();
-    List<String> columns = DataStatements.columns(insert, layout);
+    List<String> columns = InsertColumns.of(insert, layout);
     Map<Integer, String> known = new HashMap<>();
     LoneParameters.of(insert.query())
         .forEach(

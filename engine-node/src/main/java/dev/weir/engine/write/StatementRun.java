@@ -2,9 +2,9 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.duck.ParameterBinding;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.execution.duckdb.ParameterBinding;
+import dev.weir.engine.session.QueryContext;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * progress, and stops at the deadline. The engine's own call cannot be interrupted, so it runs on a
  * thread of its own. Thread-safe.
  */
-final class StatementRun {
+public final class StatementRun {
   private static final long POLL_MILLIS = 100;
   private static final long CANCEL_AGAIN_MILLIS = 20;
 
@@ -37,7 +37,7 @@ final class StatementRun {
   /**
    * @param context whose parameters are those of every statement that has some
    */
-  StatementRun(QueryContext context, Progress progress) {
+  public StatementRun(QueryContext context, Progress progress) {
     this.deadline = context.deadline();
     this.progress = progress;
     this.parameters = context.request().parameters();
@@ -50,17 +50,18 @@ final class StatementRun {
 
   /** Reads what a statement answers. */
   @FunctionalInterface
-  interface Reader<T> {
+  public interface Reader<T> {
     T read(ResultSet rows) throws SQLException;
   }
 
   /** Runs a statement that answers nothing. */
-  void execute(DuckDBConnection connection, String sql) throws SQLException, InterruptedException {
+  public void execute(DuckDBConnection connection, String sql)
+      throws SQLException, InterruptedException {
     run(connection, sql, PreparedStatement::execute, statement -> statement.execute(sql));
   }
 
   /** Runs a statement and reads its answer. */
-  <T> T query(DuckDBConnection connection, String sql, Reader<T> reader)
+  public <T> T query(DuckDBConnection connection, String sql, Reader<T> reader)
       throws SQLException, InterruptedException {
     return run(
         connection,

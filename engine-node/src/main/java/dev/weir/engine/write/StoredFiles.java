@@ -3,13 +3,13 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
-import dev.weir.engine.duck.FileRows;
-import dev.weir.engine.duck.FileRows.Source;
-import dev.weir.engine.duck.ParquetNames;
-import dev.weir.engine.query.SessionOpener;
-import dev.weir.engine.resolve.Pin;
-import dev.weir.engine.resolve.RelationName;
-import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.FileRows;
+import dev.weir.engine.execution.duckdb.FileRows.Source;
+import dev.weir.engine.execution.duckdb.ParquetNames;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.LocationGuard;
@@ -37,7 +37,7 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.DeleteFileSet;
 
 /** Data files of a table as the SQL engine reads them for writing. Thread-safe. */
-final class StoredFiles {
+public final class StoredFiles {
   private final ObjectStore store;
   private final SessionOpener sessions;
 
@@ -55,7 +55,7 @@ final class StoredFiles {
    * @throws WeirException PERMISSION_DENIED when one is outside of the table's folder,
    *     STATEMENT_NOT_SUPPORTED when one is no Parquet
    */
-  static List<FileScanTask> plan(Table table, long snapshotId, Expression filter) {
+  public static List<FileScanTask> plan(Table table, long snapshotId, Expression filter) {
     List<FileScanTask> files = new ArrayList<>();
     try (CloseableIterable<FileScanTask> planned =
         LocationGuard.planFiles(scan(table, snapshotId).filter(filter))) {
@@ -70,7 +70,7 @@ final class StoredFiles {
   }
 
   /** All data files of a snapshot, with their bounds and what deletes rows of them. */
-  static List<FileScanTask> all(Table table, Snapshot snapshot) {
+  public static List<FileScanTask> all(Table table, Snapshot snapshot) {
     List<FileScanTask> files = new ArrayList<>();
     try (CloseableIterable<FileScanTask> planned =
         LocationGuard.planFiles(scan(table, snapshot.snapshotId()))) {
@@ -82,7 +82,8 @@ final class StoredFiles {
   }
 
   /** What deletes rows of the files that go from a snapshot, and of none that stay. */
-  static DeleteFileSet outlived(Table table, Snapshot snapshot, Collection<FileScanTask> removed) {
+  public static DeleteFileSet outlived(
+      Table table, Snapshot snapshot, Collection<FileScanTask> removed) {
     DeleteFileSet deletes = DeleteFileSet.create();
     removed.forEach(file -> deletes.addAll(file.deletes()));
     if (!deletes.isEmpty()) {
@@ -121,7 +122,7 @@ final class StoredFiles {
   }
 
   /** The files on this machine; fetched into {@code work} when the store is elsewhere. */
-  List<Source> fetch(Table table, Collection<FileScanTask> files, StagedWork work)
+  public List<Source> fetch(Table table, Collection<FileScanTask> files, StagedWork work)
       throws IOException {
     ResolvedTable resolved = resolved(table);
     List<Source> sources = new ArrayList<>(files.size());
@@ -177,7 +178,7 @@ final class StoredFiles {
    * @param files at least one
    * @param withFile whether it has {@link FileRows#FILE}
    */
-  static String relation(
+  public static String relation(
       Table table, List<Source> files, List<Types.NestedField> columns, boolean withFile) {
     return new FileRows(resolved(table), columns, withFile, some -> false).of(files);
   }

@@ -10,7 +10,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
@@ -23,7 +23,7 @@ public final class TableCreation {
 
   /** A step that may be cancelled. */
   @FunctionalInterface
-  interface Step<T> {
+  public interface Step<T> {
     T run() throws InterruptedException;
   }
 
@@ -40,7 +40,7 @@ public final class TableCreation {
   }
 
   /** Begins a table that is there once the transaction is committed. */
-  Transaction begin(TableIdentifier name, TableDefinition definition, QueryContext context) {
+  public Transaction begin(TableIdentifier name, TableDefinition definition, QueryContext context) {
     return CatalogCalls.call(
         "create the table " + name,
         () ->
@@ -49,7 +49,8 @@ public final class TableCreation {
   }
 
   /** Begins a table that takes the place of one of that name, if there is one. */
-  Transaction beginReplace(TableIdentifier name, TableDefinition definition, QueryContext context) {
+  public Transaction beginReplace(
+      TableIdentifier name, TableDefinition definition, QueryContext context) {
     return CatalogCalls.call(
         "replace the table " + name,
         () -> {
@@ -63,7 +64,7 @@ public final class TableCreation {
   }
 
   /** Runs the steps that end in the commit of {@code creation}. */
-  <T> T finish(Transaction creation, Step<T> step) throws InterruptedException {
+  public <T> T finish(Transaction creation, Step<T> step) throws InterruptedException {
     try {
       return step.run();
     } catch (RuntimeException failure) {

@@ -2,12 +2,12 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.SqlTypes;
-import dev.weir.engine.command.TableCommand.ColumnDefinition;
-import dev.weir.engine.command.TableCommand.PartitionColumn;
-import dev.weir.engine.command.TableCommand.SortColumn;
-import dev.weir.engine.command.TableCommand.TableClauses;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
+import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
+import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
+import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.resolve.DistinctColumns;
+import dev.weir.engine.analyzer.resolve.DistinctColumns;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.apache.iceberg.util.PropertyUtil;
  * @param rowGroupRows rows of a row group
  * @param pages Parquet's version of data pages, {@code V1} or {@code V2}
  */
-record TableLayout(
+public record TableLayout(
     Schema schema,
     PartitionSpec partitioning,
     List<String> keyColumns,
@@ -55,7 +55,7 @@ record TableLayout(
    * @throws WeirException STATEMENT_NOT_SUPPORTED for a table that Weir only reads: SQL does not
    *     tell its columns apart, or it would lose nanoseconds
    */
-  static TableLayout of(Table table) {
+  public static TableLayout of(Table table) {
     DistinctColumns.require(table.name(), table.schema());
     requireMicroseconds(table);
     Map<String, String> properties = table.properties();
@@ -87,7 +87,7 @@ record TableLayout(
    * How rows are written that are there already: with the columns in which newer tables keep which
    * row it is and when it was last changed.
    */
-  TableLayout withHistory(Table table) {
+  public TableLayout withHistory(Table table) {
     return TableUtil.supportsRowLineage(table)
         ? new TableLayout(
             MetadataColumns.schemaWithRowLineage(schema),
@@ -153,7 +153,7 @@ record TableLayout(
    *
    * @throws WeirException COLUMN_NOT_FOUND, with the nearest name as a hint
    */
-  Types.NestedField column(String name) {
+  public Types.NestedField column(String name) {
     return find(name)
         .orElseThrow(
             () ->
@@ -171,7 +171,7 @@ record TableLayout(
         : keyColumns;
   }
 
-  boolean isKey(Types.NestedField field) {
+  public boolean isKey(Types.NestedField field) {
     return schema.identifierFieldIds().contains(field.fieldId());
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.TableCommand.TableClauses;
+import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.CommandRunner.Progress;
-import dev.weir.engine.duck.FileRows.Source;
-import dev.weir.engine.query.QueryContext;
-import dev.weir.engine.query.SessionOpener;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.execution.duckdb.FileRows.Source;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,36 +30,37 @@ import org.jspecify.annotations.Nullable;
  * Adds rows to tables. The files are written once; a commit that loses a race only repeats the
  * check of keys against what the winner has added. Thread-safe.
  */
-final class TableWriter {
+public final class TableWriter {
   private final WriteEngine engine;
   private final Staging staging;
   private final StoredFiles stored;
   private final FilePublisher publisher;
 
-  TableWriter(WriteEngine engine, Staging staging, ObjectStore store, SessionOpener sessions) {
+  public TableWriter(
+      WriteEngine engine, Staging staging, ObjectStore store, SessionOpener sessions) {
     this.engine = engine;
     this.staging = staging;
     this.stored = new StoredFiles(store, sessions);
     this.publisher = new FilePublisher(store);
   }
 
-  StoredFiles stored() {
+  public StoredFiles stored() {
     return stored;
   }
 
-  FilePublisher publisher() {
+  public FilePublisher publisher() {
     return publisher;
   }
 
-  WriteEngine engine() {
+  public WriteEngine engine() {
     return engine;
   }
 
-  WriteConfig config() {
+  public WriteConfig config() {
     return engine.config();
   }
 
-  StagedWork begin(QueryContext context) {
+  public StagedWork begin(QueryContext context) {
     try {
       return staging.begin(context.queryId());
     } catch (IOException failure) {
@@ -75,7 +76,7 @@ final class TableWriter {
    * @throws WeirException PRIMARY_KEY_NULL, PRIMARY_KEY_DUPLICATE, NULL_NOT_ALLOWED, TYPE_MISMATCH,
    *     VALUE_ERROR, DISK_FULL, COMMIT_CONFLICT and so on: nothing was added
    */
-  WriteResult append(
+  public WriteResult append(
       Table table,
       RowSource source,
       RowCheck check,
@@ -98,7 +99,7 @@ final class TableWriter {
   }
 
   /** Adds the rows of {@code source} to a table that the same transaction creates. */
-  WriteResult create(
+  public WriteResult create(
       Transaction creation,
       RowSource source,
       LoadRecord record,
@@ -131,7 +132,7 @@ final class TableWriter {
     }
   }
 
-  static long rowsOf(List<WrittenFile> files) {
+  public static long rowsOf(List<WrittenFile> files) {
     return files.stream().mapToLong(WrittenFile::rows).sum();
   }
 
@@ -327,7 +328,7 @@ final class TableWriter {
   }
 
   /** Runs a commit of published files; when it fails they are withdrawn. */
-  void committing(List<DataFile> published, StagedWork work, Runnable commit) {
+  public void committing(List<DataFile> published, StagedWork work, Runnable commit) {
     try {
       commit.run();
     } catch (CommitStateUnknownException unknown) {

@@ -2,11 +2,11 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.command.DataCommand.Conflict;
-import dev.weir.engine.command.DataCommand.Insert;
-import dev.weir.engine.command.SqlSlice;
-import dev.weir.engine.duck.FieldMapping;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.command.DataCommand.Conflict;
+import dev.weir.engine.analyzer.command.DataCommand.Insert;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.execution.duckdb.FieldMapping;
 import dev.weir.sql.SqlText;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.command.SqlTypes;
-import dev.weir.engine.sql.SqlTypeNames;
+import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.SqlType;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Writes SQL expressions that find the part of a value that a cast to a column would change. Each
  * expression is the text of the first such part, at any depth, or NULL. Pure.
  */
-enum ValueLoss {
+public enum ValueLoss {
   /** The column cannot represent the value: a fraction, a time of day or a field would be lost. */
   NARROWED {
     @Override
@@ -141,7 +141,7 @@ enum ValueLoss {
   }
 
   /** The same structure with VARCHAR in place of each scalar but BLOB. */
-  static Type withTextLeaves(Type type) {
+  public static Type withTextLeaves(Type type) {
     return switch (type.typeId()) {
       case LIST -> Types.ListType.ofOptional(0, withTextLeaves(type.asListType().elementType()));
       case MAP ->

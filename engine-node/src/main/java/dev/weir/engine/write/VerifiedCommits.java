@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * snapshot, so only one can be applied. A commit onto a table that already has the statement's
  * {@link WriteId} is refused. Not thread-safe.
  */
-final class VerifiedCommits implements TableOperations {
+public final class VerifiedCommits implements TableOperations {
   /** Long enough for the catalog to elect a leader or restart. */
   private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,7 +52,7 @@ final class VerifiedCommits implements TableOperations {
   }
 
   /** Loads the table that a statement writes to. */
-  static Table load(Catalogs catalogs, TableIdentifier name, QueryContext context) {
+  public static Table load(Catalogs catalogs, TableIdentifier name, QueryContext context) {
     BaseTable table =
         CatalogCalls.call(
             "load the table " + name,

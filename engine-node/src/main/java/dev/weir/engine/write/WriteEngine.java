@@ -16,14 +16,14 @@ import org.duckdb.DuckDBConnection;
  * runs on them. Each has the limits of one write. Starting one takes longer than a small write
  * does, so a few that nobody needs are kept. Thread-safe.
  */
-final class WriteEngine implements AutoCloseable {
+public final class WriteEngine implements AutoCloseable {
   private static final int IDLE_MAX = 2;
 
   private final WriteConfig config;
   private final Deque<DuckDBConnection> idle = new ArrayDeque<>();
   private boolean closed;
 
-  WriteEngine(WriteConfig config) {
+  public WriteEngine(WriteConfig config) {
     this.config = config;
   }
 
@@ -32,14 +32,14 @@ final class WriteEngine implements AutoCloseable {
   }
 
   /** An engine that its borrower has alone until it gives it back by closing this. */
-  final class Lent implements AutoCloseable {
+  public final class Lent implements AutoCloseable {
     private final DuckDBConnection connection;
 
     private Lent(DuckDBConnection connection) {
       this.connection = connection;
     }
 
-    DuckDBConnection connection() {
+    public DuckDBConnection connection() {
       return connection;
     }
 
@@ -52,7 +52,7 @@ final class WriteEngine implements AutoCloseable {
   }
 
   /** An engine; the caller closes it. */
-  Lent lend() throws SQLException {
+  public Lent lend() throws SQLException {
     DuckDBConnection kept;
     synchronized (idle) {
       kept = idle.poll();

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.iceberg.Snapshot;

@@ -20,7 +20,7 @@ public record WriteResult(
     long rejectedRows,
     @Nullable String rejectReport,
     List<String> notes) {
-  static final WriteResult NOTHING = new WriteResult(0, 0, 0, 0, null, List.of());
+  public static final WriteResult NOTHING = new WriteResult(0, 0, 0, 0, null, List.of());
 
   static WriteResult of(long rows, List<WrittenFile> files) {
     return new WriteResult(
@@ -28,7 +28,7 @@ public record WriteResult(
   }
 
   /** The same with what is to be told about the file. */
-  WriteResult with(long rejected, @Nullable String report, List<String> told) {
+  public WriteResult with(long rejected, @Nullable String report, List<String> told) {
     return new WriteResult(rows, files, bytes, rejected, report, told);
   }
 }

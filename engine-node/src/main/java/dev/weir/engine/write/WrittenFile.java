@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitioning of the table when it was written
  * @param partition that all its rows are in; null while that is not known, and without partitions
  */
-record WrittenFile(
+public record WrittenFile(
     Path path,
     long rows,
     long bytes,

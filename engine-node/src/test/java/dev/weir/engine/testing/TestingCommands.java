@@ -1,10 +1,10 @@
 package dev.weir.engine.testing;
 
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.command.Command;
-import dev.weir.engine.command.CommandResult;
-import dev.weir.engine.command.CommandRunner;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.session.QueryContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

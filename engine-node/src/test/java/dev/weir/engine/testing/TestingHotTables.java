@@ -1,11 +1,11 @@
 package dev.weir.engine.testing;
 
-import dev.weir.engine.duck.HotDatabase;
-import dev.weir.engine.duck.HotFiller;
-import dev.weir.engine.duck.HotTables;
-import dev.weir.engine.plan.HotScan;
-import dev.weir.engine.plan.PlannedTable;
-import dev.weir.engine.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotDatabase;
+import dev.weir.engine.execution.duckdb.HotFiller;
+import dev.weir.engine.execution.duckdb.HotTables;
+import dev.weir.engine.planner.HotScan;
+import dev.weir.engine.planner.PlannedTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

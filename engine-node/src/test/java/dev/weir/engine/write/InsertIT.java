@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.engine.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandResult;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

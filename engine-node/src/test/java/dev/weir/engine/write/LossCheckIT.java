@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.engine.query.QueryContext;
+import dev.weir.engine.session.QueryContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.engine.write.maintenance.OrphanSweep;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.UncalledHost;

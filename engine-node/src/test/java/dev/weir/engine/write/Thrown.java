@@ -9,25 +9,25 @@ import dev.weir.contracts.error.WeirException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** What a failure must say. */
-final class Thrown {
+public final class Thrown {
   private final WeirException failure;
 
   private Thrown(WeirException failure) {
     this.failure = failure;
   }
 
-  static Thrown by(ThrowingCallable call) {
+  public static Thrown by(ThrowingCallable call) {
     WeirException failure = catchThrowableOfType(WeirException.class, call);
     assertThat(failure).as("a failure").isNotNull();
     return new Thrown(failure);
   }
 
-  Thrown has(ErrorCode code) {
+  public Thrown has(ErrorCode code) {
     assertThat(failure.code()).as(failure.getMessage()).isEqualTo(code);
     return this;
   }
 
-  Thrown says(String part) {
+  public Thrown says(String part) {
     assertThat(failure).hasMessageContaining(part);
     return this;
   }
@@ -37,7 +37,7 @@ final class Thrown {
     return this;
   }
 
-  Thrown hints(String part) {
+  public Thrown hints(String part) {
     assertThat(failure.hint()).contains(part);
     return this;
   }

@@ -1,7 +1,7 @@
 package dev.weir.meta.raft;
 
+import dev.weir.contracts.component.PartTls;
 import dev.weir.contracts.config.MetaConfig;
-import dev.weir.contracts.part.PartTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package dev.weir.operator.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.apply.Applied;
 import dev.weir.crds.WeirResource;
-import dev.weir.crds.apply.Applied;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;

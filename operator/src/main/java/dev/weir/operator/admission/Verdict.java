@@ -1,6 +1,6 @@
 package dev.weir.operator.admission;
 
-import dev.weir.crds.apply.Applied;
+import dev.weir.client.apply.Applied;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;

@@ -8,7 +8,7 @@ import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.operator.apply.Pause;
 import dev.weir.operator.apply.Rollout;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.scaling.Demand;
 import dev.weir.operator.scaling.Scaling;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.weir.operator.compute;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.cluster.Cache;
 import dev.weir.crds.cluster.CacheStrategy;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
 import dev.weir.operator.pod.PartPod;
 import dev.weir.operator.pod.PodDefaults;

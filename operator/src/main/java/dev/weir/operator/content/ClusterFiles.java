@@ -1,10 +1,10 @@
 package dev.weir.operator.content;
 
+import dev.weir.client.apply.LoadFiles;
+import dev.weir.client.npm.FetchedFile;
+import dev.weir.client.npm.NpmRegistry;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.crds.apply.FetchedFile;
-import dev.weir.crds.apply.LoadFiles;
-import dev.weir.crds.apply.NpmRegistry;
 import dev.weir.crds.table.LoadLocation;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.weir.operator.content;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

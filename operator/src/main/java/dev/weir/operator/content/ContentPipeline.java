@@ -1,10 +1,10 @@
 package dev.weir.operator.content;
 
+import dev.weir.client.WeirApi;
+import dev.weir.client.apply.Applied;
+import dev.weir.client.apply.ContentAppliers;
+import dev.weir.client.apply.ResourceLookup;
 import dev.weir.crds.WeirResource;
-import dev.weir.crds.apply.Applied;
-import dev.weir.crds.apply.ContentAppliers;
-import dev.weir.crds.apply.ResourceLookup;
-import dev.weir.crds.apply.WeirApi;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.warehouse.Warehouse;

@@ -1,9 +1,9 @@
 package dev.weir.operator.content;
 
+import dev.weir.client.apply.Applied;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
-import dev.weir.crds.apply.Applied;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.warehouse.Warehouse;

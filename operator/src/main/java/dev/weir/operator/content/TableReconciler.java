@@ -1,8 +1,8 @@
 package dev.weir.operator.content;
 
-import dev.weir.crds.apply.Applied;
-import dev.weir.crds.apply.LoadFiles;
-import dev.weir.crds.apply.TableFiller;
+import dev.weir.client.apply.Applied;
+import dev.weir.client.apply.LoadFiles;
+import dev.weir.client.apply.TableFiller;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableSpec;
 import dev.weir.crds.table.TableStatus;

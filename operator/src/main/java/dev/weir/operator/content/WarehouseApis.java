@@ -1,14 +1,14 @@
 package dev.weir.operator.content;
 
+import dev.weir.client.WeirApi;
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.part.PartTls;
-import dev.weir.contracts.part.TlsIdentity;
-import dev.weir.crds.apply.WeirApi;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.part.Addresses;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.warehouse.AdminToken;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

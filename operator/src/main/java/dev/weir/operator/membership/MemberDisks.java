@@ -1,6 +1,6 @@
 package dev.weir.operator.membership;
 
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** The disks of a catalog's pods, of which only those go that no member of the group needs. */

@@ -1,6 +1,6 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.crds.apply.NpmRegistry;
+import dev.weir.client.npm.NpmRegistry;
 import dev.weir.operator.admission.Admission;
 import dev.weir.operator.admission.SpecificationChecks;
 import dev.weir.operator.admission.Webhook;
@@ -8,6 +8,7 @@ import dev.weir.operator.apply.Events;
 import dev.weir.operator.apply.ObjectApplier;
 import dev.weir.operator.apply.Pause;
 import dev.weir.operator.apply.Transitions;
+import dev.weir.operator.component.Addresses;
 import dev.weir.operator.compute.ComputeClusterReconciler;
 import dev.weir.operator.compute.DemandEvents;
 import dev.weir.operator.config.OperatorConfig;
@@ -22,7 +23,6 @@ import dev.weir.operator.content.WarehouseApis;
 import dev.weir.operator.content.WarehouseRoleReconciler;
 import dev.weir.operator.membership.MetaGroup;
 import dev.weir.operator.metrics.OperatorMetrics;
-import dev.weir.operator.part.Addresses;
 import dev.weir.operator.scaling.Autoscaler;
 import dev.weir.operator.scaling.ComputeNodes;
 import dev.weir.operator.scaling.DeletionCosts;

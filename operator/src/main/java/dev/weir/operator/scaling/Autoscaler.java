@@ -5,7 +5,7 @@ import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.crds.cluster.Autoscaling;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.weir.operator.scaling;
 
-import dev.weir.operator.part.Addresses;
-import dev.weir.operator.part.PartPass;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.WarehouseNames;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;

@@ -1,9 +1,9 @@
 package dev.weir.operator.scaling;
 
 import dev.weir.contracts.scaling.v1.ClusterDemand;
-import dev.weir.operator.part.Addresses.HostPort;
-import dev.weir.operator.part.PartPass;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.Addresses.HostPort;
+import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.WarehouseNames;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

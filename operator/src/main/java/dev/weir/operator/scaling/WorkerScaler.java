@@ -1,8 +1,8 @@
 package dev.weir.operator.scaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.WeirApi;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.crds.apply.WeirApi;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WorkerSettings;
 import dev.weir.operator.apply.Rollout;

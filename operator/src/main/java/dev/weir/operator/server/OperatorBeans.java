@@ -1,8 +1,8 @@
 package dev.weir.operator.server;
 
+import dev.weir.operator.component.Addresses;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.metrics.OperatorMetrics;
-import dev.weir.operator.part.Addresses;
 import dev.weir.operator.runtime.WeirOperator;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

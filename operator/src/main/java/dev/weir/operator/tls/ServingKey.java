@@ -1,7 +1,7 @@
 package dev.weir.operator.tls;
 
-import dev.weir.contracts.part.PartKeys;
-import dev.weir.contracts.part.TlsIdentity;
+import dev.weir.contracts.component.PartKeys;
+import dev.weir.contracts.component.TlsIdentity;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

@@ -2,7 +2,7 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 
 /** Where the first administrator's token of a Warehouse stands. Pure. */
 public final class AdminToken {

@@ -3,7 +3,7 @@ package dev.weir.operator.warehouse;
 import dev.weir.crds.warehouse.IssuerRef;
 import dev.weir.operator.apply.ObjectApplier;
 import dev.weir.operator.apply.Observed;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

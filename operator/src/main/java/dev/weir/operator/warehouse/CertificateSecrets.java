@@ -1,7 +1,7 @@
 package dev.weir.operator.warehouse;
 
 import dev.weir.operator.apply.Observed;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.Trust;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -5,7 +5,7 @@ import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.warehouse.GatewaySettings;
 import dev.weir.crds.warehouse.WebSettings;
 import dev.weir.crds.warehouse.WorkerSettings;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.PartPod;
 import dev.weir.operator.pod.PodDefaults;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

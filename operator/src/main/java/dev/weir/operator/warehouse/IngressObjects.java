@@ -2,7 +2,7 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.crds.warehouse.Ingress;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLSBuilder;

@@ -1,7 +1,7 @@
 package dev.weir.operator.warehouse;
 
 import dev.weir.crds.warehouse.IssuerRef;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;

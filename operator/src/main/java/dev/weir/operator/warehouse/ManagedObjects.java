@@ -3,7 +3,7 @@ package dev.weir.operator.warehouse;
 import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.warehouse.ManagedService;
 import dev.weir.crds.warehouse.ManagedStorage;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
 import dev.weir.operator.pod.PartPod;
 import dev.weir.operator.pod.PodDefaults;

@@ -2,7 +2,7 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.MetaSettings;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
 import dev.weir.operator.pod.PartPod;
 import dev.weir.operator.pod.PodDefaults;

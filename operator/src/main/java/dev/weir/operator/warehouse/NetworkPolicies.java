@@ -2,7 +2,7 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.operator.apply.Labels;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;

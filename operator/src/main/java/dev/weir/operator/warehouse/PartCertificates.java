@@ -1,8 +1,8 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.contracts.part.TlsFolder;
+import dev.weir.contracts.component.TlsFolder;
 import dev.weir.operator.apply.Observed;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
 import dev.weir.operator.tls.Credential;

@@ -1,14 +1,14 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.TlsFolder;
+import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.part.PartTls;
-import dev.weir.contracts.part.PartToken;
-import dev.weir.contracts.part.TlsFolder;
-import dev.weir.contracts.part.TlsIdentity;
 import dev.weir.operator.apply.Observed;
-import dev.weir.operator.part.PartPass;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.Pem;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -4,7 +4,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.ExternalService;
 import dev.weir.crds.warehouse.ServiceSettings;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.PartPod;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.weir.operator.warehouse;
 import dev.weir.crds.warehouse.PartStatus;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import java.util.List;
 
 /** Whether a Warehouse takes requests, be it with fewer pods than wanted. Pure. */

@@ -3,7 +3,7 @@ package dev.weir.operator.warehouse;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.S3Storage;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.PartPod;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.operator.apply.Observed;
 import dev.weir.operator.apply.Rollout;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;

@@ -2,8 +2,8 @@ package dev.weir.operator.warehouse;
 
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Observed;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.disk.DiskChange;
-import dev.weir.operator.part.WarehouseNames;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;

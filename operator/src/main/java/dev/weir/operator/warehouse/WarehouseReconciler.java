@@ -1,7 +1,7 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.crds.apply.WarehouseSettingsFactory;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.PartStatus;
 import dev.weir.crds.warehouse.PartsTls;
@@ -16,14 +16,14 @@ import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.apply.StatusPatch;
 import dev.weir.operator.apply.Transitions;
 import dev.weir.operator.apply.Watches;
+import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.disk.DiskChange;
 import dev.weir.operator.membership.MemberAnswer;
 import dev.weir.operator.membership.MemberDisks;
 import dev.weir.operator.membership.MembershipPlan;
 import dev.weir.operator.membership.MetaGroup;
-import dev.weir.operator.part.PartPass;
-import dev.weir.operator.part.WarehouseNames;
 import dev.weir.operator.scaling.WorkerScaler;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

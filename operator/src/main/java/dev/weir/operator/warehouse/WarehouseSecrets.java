@@ -1,10 +1,10 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.contracts.part.PartToken;
+import dev.weir.contracts.component.PartToken;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Observed;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -3,7 +3,7 @@ package dev.weir.operator.warehouse;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;

@@ -1,13 +1,13 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.contracts.component.TlsFolder;
 import dev.weir.contracts.config.PodEnvironment;
-import dev.weir.contracts.part.TlsFolder;
 import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Image;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
-import dev.weir.operator.part.WarehouseNames;
 import dev.weir.operator.pod.PartPod;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.part.TlsIdentity;
-import dev.weir.operator.part.Addresses;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.contracts.component.TlsIdentity;
+import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -1,10 +1,10 @@
 package dev.weir.operator.runtime;
 
 import dev.weir.operator.TestingConfig;
+import dev.weir.operator.component.Addresses;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.metrics.OperatorMetrics;
-import dev.weir.operator.part.Addresses;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.prometheus.client.CollectorRegistry;
 import java.time.InstantSource;

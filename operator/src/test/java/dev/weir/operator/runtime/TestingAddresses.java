@@ -1,7 +1,7 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.operator.part.Addresses;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.WarehouseNames;
 import java.net.URI;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.contracts.part.PartTls;
-import dev.weir.contracts.part.PartToken;
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.PartToken;
 import dev.weir.engine.gateway.Admission;
 import dev.weir.engine.gateway.Cluster;
 import dev.weir.engine.gateway.StatementRunner;
 import dev.weir.engine.gateway.StatementTask;
+import dev.weir.engine.protocol.scaling.ClusterWatch;
+import dev.weir.engine.protocol.scaling.DemandService;
 import dev.weir.engine.result.BatchSink;
-import dev.weir.engine.scaling.ClusterWatch;
-import dev.weir.engine.scaling.DemandService;
-import dev.weir.operator.part.Addresses.HostPort;
+import dev.weir.operator.component.Addresses.HostPort;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;

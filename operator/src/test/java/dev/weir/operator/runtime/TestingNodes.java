@@ -1,13 +1,13 @@
 package dev.weir.operator.runtime;
 
+import dev.weir.contracts.component.PartTls;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
-import dev.weir.contracts.part.PartTls;
-import dev.weir.operator.part.Addresses.HostPort;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.Addresses.HostPort;
+import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.ManagedChannel;

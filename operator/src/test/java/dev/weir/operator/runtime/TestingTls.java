@@ -2,9 +2,9 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.part.PartTls;
-import dev.weir.contracts.part.TlsIdentity;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.TlsIdentity;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
 import dev.weir.operator.tls.Credential;

@@ -3,14 +3,14 @@ package dev.weir.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.TlsFolder;
+import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
-import dev.weir.contracts.part.PartTls;
-import dev.weir.contracts.part.TlsFolder;
-import dev.weir.contracts.part.TlsIdentity;
 import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.meta.MetaNode;
 import dev.weir.operator.runtime.Eventually;

@@ -2,9 +2,9 @@ package dev.weir.operator.warehouse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.part.TlsIdentity;
+import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.operator.apply.Observed;
-import dev.weir.operator.part.WarehouseNames;
+import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.Pem;
 import dev.weir.operator.tls.Renewal;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -1,7 +1,7 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.crds.apply.WarehouseSettingsFactory;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseSpec;
 import dev.weir.operator.FieldEffects;

@@ -1,5 +1,6 @@
 package dev.weir.web.api;
 
+import dev.weir.content.dashboard.FilterValue;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

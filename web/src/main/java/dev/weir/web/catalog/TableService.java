@@ -2,6 +2,7 @@ package dev.weir.web.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.content.ObjectLabel;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -18,7 +19,6 @@ import dev.weir.web.api.SnapshotEntry;
 import dev.weir.web.api.TableAnswer;
 import dev.weir.web.catalog.CatalogService.Loaded;
 import dev.weir.web.content.ContentIndex;
-import dev.weir.web.content.ObjectLabel;
 import dev.weir.web.content.VisitLog;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.rows.RowsEncoder;

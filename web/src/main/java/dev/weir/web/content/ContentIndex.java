@@ -1,5 +1,6 @@
 package dev.weir.web.content;
 
+import dev.weir.content.ContentCache;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;

@@ -2,6 +2,12 @@ package dev.weir.web.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.Assessment;
+import dev.weir.content.ContentCache;
+import dev.weir.content.ContentChange;
+import dev.weir.content.ContentWriter;
+import dev.weir.content.ResourceDocument;
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;

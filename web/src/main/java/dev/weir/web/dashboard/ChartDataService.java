@@ -1,5 +1,10 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.content.Slug;
+import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
@@ -9,9 +14,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.database.ContentKey;
 import dev.weir.report.rows.RowCounter;
-import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.content.ContentHealth;
-import dev.weir.web.content.Slug;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.rows.RowsEncoder;
 import org.jspecify.annotations.Nullable;

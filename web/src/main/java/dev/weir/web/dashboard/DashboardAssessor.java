@@ -2,6 +2,8 @@ package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.Assessment;
+import dev.weir.content.Slug;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -15,8 +17,6 @@ import dev.weir.crds.validation.Problem;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.EncodingChecks;
 import dev.weir.web.chart.QueryChecks;
-import dev.weir.web.content.Assessment;
-import dev.weir.web.content.Slug;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

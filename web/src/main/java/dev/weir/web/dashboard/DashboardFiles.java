@@ -1,6 +1,12 @@
 package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardReports;
+import dev.weir.content.dashboard.FilterValue;
+import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -15,9 +21,7 @@ import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
 import dev.weir.report.rows.ResultRows;
-import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.api.DashboardPdfRequest;
-import dev.weir.web.api.FilterValue;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;

@@ -2,6 +2,8 @@ package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.Slug;
+import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Dashboard;
@@ -11,7 +13,6 @@ import dev.weir.web.api.DashboardAnswer;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.VersionAnswer;
 import dev.weir.web.content.ContentShelf;
-import dev.weir.web.content.Slug;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;

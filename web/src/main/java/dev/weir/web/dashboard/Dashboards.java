@@ -1,15 +1,17 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.content.ContentCache;
+import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardReports;
+import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.ContentKind;
-import dev.weir.database.ContentRepository;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.content.ContentCache;
 import dev.weir.web.content.ContentShelf;
 import java.time.InstantSource;
 
@@ -45,18 +47,6 @@ public record Dashboards(
         new ChartDataService(library, gateway, parts.health()),
         new FilterOptionService(library, gateway),
         new DashboardReports(library));
-  }
-
-  /** The dashboards as reports show them, without the other services. */
-  public static ChartSource reports(ContentRepository repository) {
-    return new DashboardReports(
-        new DashboardLibrary(
-            new ContentCache<>(
-                repository,
-                ContentKind.DASHBOARD,
-                LoadedDashboard::parse,
-                InstantSource.system(),
-                0)));
   }
 
   /** Their small pictures, drawn with what draws reports. */

@@ -1,5 +1,6 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.content.dashboard.FilterValues;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.DashboardSpec;

@@ -2,6 +2,7 @@ package dev.weir.web.dashboard;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.content.dashboard.DashboardLibrary;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;

@@ -1,5 +1,6 @@
 package dev.weir.web.embed;
 
+import dev.weir.content.dashboard.DashboardLibrary;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
@@ -12,7 +13,6 @@ import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.GuestAnswer;
 import dev.weir.web.api.GuestEntry;
 import dev.weir.web.api.GuestRequest;
-import dev.weir.web.dashboard.DashboardLibrary;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,5 +1,6 @@
 package dev.weir.web.lineage;
 
+import dev.weir.content.ResourceDocument;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -14,7 +15,6 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.StoredContent;
-import dev.weir.web.content.ResourceDocument;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

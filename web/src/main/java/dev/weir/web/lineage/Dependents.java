@@ -1,5 +1,6 @@
 package dev.weir.web.lineage;
 
+import dev.weir.content.ResourceDocument;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -12,7 +13,6 @@ import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.StoredContent;
-import dev.weir.web.content.ResourceDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

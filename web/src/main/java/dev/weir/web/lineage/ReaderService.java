@@ -1,5 +1,6 @@
 package dev.weir.web.lineage;
 
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -20,7 +21,6 @@ import dev.weir.web.api.ReadingObject;
 import dev.weir.web.api.ReadingUser;
 import dev.weir.web.api.TableReadersAnswer;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.content.Slug;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;

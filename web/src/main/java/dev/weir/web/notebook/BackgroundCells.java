@@ -2,6 +2,7 @@ package dev.weir.web.notebook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
@@ -18,7 +19,6 @@ import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.web.api.StartedCell;
-import dev.weir.web.content.Slug;
 import dev.weir.web.job.JobOutputs;
 import java.util.Comparator;
 import java.util.List;

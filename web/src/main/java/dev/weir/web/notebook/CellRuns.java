@@ -1,5 +1,6 @@
 package dev.weir.web.notebook;
 
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.CellProgress;
@@ -13,7 +14,6 @@ import dev.weir.database.NotebookResultRepository;
 import dev.weir.database.RunDocument;
 import dev.weir.queue.NotebookNews;
 import dev.weir.web.api.StartedCell;
-import dev.weir.web.content.Slug;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,5 +1,7 @@
 package dev.weir.web.notebook;
 
+import dev.weir.content.ContentWriter;
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
@@ -17,8 +19,6 @@ import dev.weir.web.api.CommentAnswer;
 import dev.weir.web.api.CommentRequest;
 import dev.weir.web.api.PersonAnswer;
 import dev.weir.web.content.ContentShelf;
-import dev.weir.web.content.ContentWriter;
-import dev.weir.web.content.Slug;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;

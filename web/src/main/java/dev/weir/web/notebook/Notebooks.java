@@ -1,5 +1,7 @@
 package dev.weir.web.notebook;
 
+import dev.weir.content.ContentCache;
+import dev.weir.content.notebook.NotebookReports;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
@@ -14,9 +16,8 @@ import dev.weir.queue.Coordination;
 import dev.weir.queue.NotebookNews;
 import dev.weir.queue.Topics;
 import dev.weir.report.rows.ChartSource;
-import dev.weir.web.content.ContentCache;
+import dev.weir.web.collaboration.SharedNotebooks;
 import dev.weir.web.content.ContentShelf;
-import dev.weir.web.together.SharedNotebooks;
 import java.time.InstantSource;
 
 /** Wires what notebooks are for: their service, and reports of them. */

@@ -1,5 +1,6 @@
 package dev.weir.web.notebook;
 
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -11,7 +12,6 @@ import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.web.api.StartedCell;
-import dev.weir.web.content.Slug;
 
 /**
  * A query cell of a notebook, ready to be run.

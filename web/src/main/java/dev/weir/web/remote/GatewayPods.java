@@ -1,6 +1,6 @@
 package dev.weir.web.remote;
 
-import dev.weir.contracts.part.PartToken;
+import dev.weir.contracts.component.PartToken;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;

@@ -1,6 +1,8 @@
 package dev.weir.web.report;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.weir.content.Assessment;
+import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -16,8 +18,6 @@ import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.crds.validation.Problem;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.web.chart.QueryChecks;
-import dev.weir.web.content.Assessment;
-import dev.weir.web.content.Slug;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;

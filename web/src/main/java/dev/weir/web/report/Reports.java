@@ -1,5 +1,6 @@
 package dev.weir.web.report;
 
+import dev.weir.content.ContentCache;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.report.Report;
@@ -7,15 +8,11 @@ import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ReportRunRepository;
-import dev.weir.database.StoredContent;
 import dev.weir.queue.JobQueue;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
-import dev.weir.web.content.ContentCache;
 import dev.weir.web.content.ContentShelf;
-import dev.weir.web.dashboard.Dashboards;
-import dev.weir.web.notebook.Notebooks;
 import java.time.InstantSource;
 
 /**
@@ -26,16 +23,6 @@ import java.time.InstantSource;
  * @param writer makes files of it
  */
 public record Reports(ReportService service, ReportReader reader, DocumentWriter writer) {
-
-  /** A reader for workers. It checks the version of a dashboard or notebook at every run. */
-  public static ReportReader reader(QueryGateway gateway, MetadataDatabase database) {
-    ContentRepository repository = new ContentRepository(database);
-    ContentCache<StoredContent> notebooks =
-        new ContentCache<>(
-            repository, ContentKind.NOTEBOOK, stored -> stored, InstantSource.system(), 0);
-    return new ReportReader(
-        gateway, Dashboards.reports(repository), Notebooks.reports(gateway, notebooks));
-  }
 
   /** Wires them. */
   public static Reports create(

@@ -1,9 +1,9 @@
 package dev.weir.web.server;
 
+import dev.weir.contracts.config.ApiHeaders;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.crds.apply.WeirApi;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /** Where the authentication filter leaves the caller of a request, and where resources find it. */
@@ -37,7 +37,7 @@ public final class Callers {
    */
   static boolean isReconciler(ContainerRequestContext request) {
     Caller caller = of(request);
-    return request.getHeaderString(WeirApi.RECONCILER_HEADER) != null
+    return request.getHeaderString(ApiHeaders.RECONCILER) != null
         && caller.admin()
         && caller.principal().equals(BUILT_IN_ADMIN);
   }

@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
+import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.crds.report.ReportFormat;
-import dev.weir.web.api.ChartDataRequest;
 import dev.weir.web.api.DashboardPdfRequest;
 import dev.weir.web.dashboard.DashboardFiles;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.web.api.ChartDataRequest;
+import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.web.api.DashboardAnswer;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.FilterOptions;

@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
 import dev.weir.contracts.query.Caller;
-import dev.weir.web.together.Visitor;
+import dev.weir.web.collaboration.Visitor;
 import io.quarkus.websockets.next.WebSocketConnection;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.atomic.AtomicLong;

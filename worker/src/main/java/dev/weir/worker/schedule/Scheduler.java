@@ -5,7 +5,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Locks;
-import dev.weir.worker.upkeep.UpkeepPlanner;
+import dev.weir.worker.maintenance.UpkeepPlanner;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

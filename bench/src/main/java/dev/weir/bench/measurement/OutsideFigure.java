@@ -1,0 +1,126 @@
+package dev.weir.bench.measurement;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.bench.BenchRun;
+import dev.weir.bench.Figure;
+import dev.weir.bench.Interleaved;
+import dev.weir.bench.Line;
+import dev.weir.bench.Samples;
+import dev.weir.bench.weir.RestClient;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * A join of a small table of the warehouse with a large one of a PostgreSQL on this machine, which
+ * filters it; against the same join inside of that database.
+ */
+public final class OutsideFigure implements Figure {
+  private static final double TARGET_RATIO = 1.3;
+
+  private static final String JOIN =
+      """
+      SELECT c.name, count(*), CAST(sum(b.price) AS BIGINT)
+      FROM %s b JOIN %s c ON c.code = b.city
+      WHERE b.day = 500 GROUP BY c.name ORDER BY c.name""";
+
+  @Override
+  public String name() {
+    return "outside";
+  }
+
+  @Override
+  public boolean onlyOnRequest() {
+    return true;
+  }
+
+  @Override
+  public void measure(BenchRun run) throws Exception {
+    int rows = run.choose(10_000_000, 3_000_000);
+    try (EmbeddedPostgres server = EmbeddedPostgres.start();
+        Connection direct = server.getPostgresDatabase().getConnection();
+        RestClient rest = run.rest()) {
+      run.report().progress(String.format(Locale.ROOT, "  outside: filling %,d rows", rows));
+      fill(direct, rows);
+      connect(run.weir().objects().resolveSibling("secrets"), rest, server.getPort());
+      AtomicReference<JsonNode> over = new AtomicReference<>();
+      AtomicReference<JsonNode> inside = new AtomicReference<>();
+      String sql = JOIN.formatted("bench_outside.public.bookings", "bench_cities");
+      List<Samples> samples =
+          Interleaved.measure(
+              2,
+              run.choose(9, 5),
+              List.of(
+                  () -> over.set(rest.rows(sql)),
+                  () -> inside.set(ask(direct, JOIN.formatted("bookings", "cities")))));
+      rest.run("DROP TABLE bench_cities");
+      rest.run("DROP CONNECTION bench_outside");
+      if (!over.get().toString().equals(inside.get().toString())) {
+        throw new IOException("the answers differ: " + over + " and " + inside);
+      }
+      addLine(run, rows, samples.get(0), samples.get(1));
+    }
+  }
+
+  private static void fill(Connection direct, int rows) throws SQLException {
+    try (Statement statement = direct.createStatement()) {
+      statement.execute(
+          "CREATE TABLE bookings AS SELECT i AS id, i * 7919::bigint % 1000 AS day,"
+              + " 'C' || i % 50 AS city, i % 900 AS price FROM generate_series(1, "
+              + rows
+              + ") i");
+      statement.execute(
+          "CREATE TABLE cities AS SELECT 'C' || i AS code, 'City ' || i % 10 AS name"
+              + " FROM generate_series(0, 49) i");
+      statement.execute("VACUUM ANALYZE");
+    }
+  }
+
+  private static void connect(Path secrets, RestClient rest, int port) throws IOException {
+    Path secret = Files.createDirectories(secrets.resolve("bench-outside"));
+    Files.writeString(secret.resolve("username"), "postgres");
+    Files.writeString(secret.resolve("password"), "any");
+    rest.run(
+        "CREATE OR REPLACE CONNECTION bench_outside AS '{\"type\":\"PostgreSQL\","
+            + "\"host\":\"127.0.0.1\",\"database\":\"postgres\",\"requireTls\":false,"
+            + "\"secret\":\"bench-outside\",\"port\":"
+            + port
+            + "}'");
+    rest.run(
+        "CREATE TABLE bench_cities PRIMARY KEY (code) AS SELECT 'C' || range AS code, 'City ' || range % 10 AS name"
+            + " FROM range(50)");
+  }
+
+  private static JsonNode ask(Connection direct, String sql) throws SQLException {
+    ArrayNode all = RestClient.JSON.createArrayNode();
+    try (Statement statement = direct.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        all.addArray().add(rows.getString(1)).add(rows.getLong(2)).add(rows.getLong(3));
+      }
+    }
+    return all;
+  }
+
+  private static void addLine(BenchRun run, int rows, Samples over, Samples inside) {
+    double ratio = (double) over.median() / inside.median();
+    run.report()
+        .add(
+            new Line(
+                String.format(Locale.ROOT, "join over a connection, %,d rows, 1 in 1,000", rows),
+                over.millis(),
+                "inside of PostgreSQL " + inside.millis(),
+                String.format(Locale.ROOT, "%.2f", ratio),
+                "≤ 1.3",
+                ratio <= TARGET_RATIO ? Line.Verdict.MET : Line.Verdict.MISSED));
+  }
+}

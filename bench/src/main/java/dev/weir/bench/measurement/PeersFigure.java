@@ -1,0 +1,112 @@
+package dev.weir.bench.measurement;
+
+import dev.weir.bench.BenchRun;
+import dev.weir.bench.Figure;
+import dev.weir.bench.Line;
+import dev.weir.bench.Statements;
+import dev.weir.bench.data.TpchData;
+import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.peer.PythonPeer;
+import dev.weir.bench.peer.PythonPeer.Took;
+import dev.weir.bench.weir.FlightDoor;
+import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.WeirProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * TPC-H against other engines over the generator's Parquet files: whatever of them can be
+ * installed, each statement in turns. Best of some rounds, so that a disturbance counts nothing.
+ */
+public final class PeersFigure implements Figure {
+  private static final int ROUNDS = 3;
+
+  @Override
+  public String name() {
+    return "peers";
+  }
+
+  @Override
+  public boolean onlyOnRequest() {
+    return true;
+  }
+
+  @Override
+  public void measure(BenchRun run) throws Exception {
+    String scale = run.quick() ? "0.01" : "1";
+    Path data = TpchData.folder(run.cache(), scale);
+    Map<String, Path> files = new LinkedHashMap<>();
+    TpchData.PRIMARY_KEYS
+        .keySet()
+        .forEach(table -> files.put(table, data.resolve(table + ".parquet")));
+    WeirProcess weir = run.weir();
+    try (RestClient rest = run.rest();
+        DuckPeer duck = new DuckPeer(run.allocator());
+        FlightDoor door = new FlightDoor(run.allocator(), weir.flightPort(), weir.token())) {
+      Conformance.fill(run, rest, duck, data, TpchData.PRIMARY_KEYS, "");
+      for (String engine : new TreeSet<>(PythonPeer.PACKAGES.keySet())) {
+        try (PythonPeer peer = PythonPeer.start(run.cache(), engine, files)) {
+          compare(run, engine, weir, door, peer, Statements.tpch(scale));
+        } catch (IOException notHere) {
+          String why = String.valueOf(notHere.getMessage());
+          run.report()
+              .add(Line.notMeasured("TPC-H against " + engine, why.lines().findFirst().orElse("")));
+        }
+      }
+    }
+  }
+
+  private static void compare(
+      BenchRun run,
+      String engine,
+      WeirProcess weir,
+      FlightDoor door,
+      PythonPeer peer,
+      Map<String, String> statements)
+      throws IOException {
+    double[] sums = new double[4];
+    int answered = 0;
+    for (String statement : statements.values()) {
+      double[] best = {Double.MAX_VALUE, 0, Double.MAX_VALUE, 0};
+      for (int round = 0; round < run.choose(ROUNDS, 1); round++) {
+        Took theirs = peer.run(statement);
+        if (theirs == null) {
+          break;
+        }
+        if (theirs.seconds() < best[2]) {
+          best[2] = theirs.seconds();
+          best[3] = theirs.cpuSeconds();
+        }
+        double cpu = weir.cpuSeconds();
+        long started = System.nanoTime();
+        door.execute(new FreshStatement(statement).next(), batch -> {});
+        double seconds = (System.nanoTime() - started) / 1e9;
+        if (seconds < best[0]) {
+          best[0] = seconds;
+          best[1] = weir.cpuSeconds() - cpu;
+        }
+      }
+      if (best[2] < Double.MAX_VALUE) {
+        answered++;
+        for (int i = 0; i < sums.length; i++) {
+          sums[i] += best[i];
+        }
+      }
+    }
+    run.report()
+        .add(
+            new Line(
+                "TPC-H against %s, which runs %d of %d"
+                    .formatted(engine, answered, statements.size()),
+                String.format(Locale.ROOT, "%.0f ms, %.1f CPU s", sums[0] * 1e3, sums[1]),
+                String.format(
+                    Locale.ROOT, "%s %.0f ms, %.1f CPU s", engine, sums[2] * 1e3, sums[3]),
+                String.format(Locale.ROOT, "%.2f", sums[0] / sums[2]),
+                "",
+                Line.Verdict.NO_TARGET));
+  }
+}

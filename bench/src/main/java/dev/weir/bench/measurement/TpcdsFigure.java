@@ -1,0 +1,31 @@
+package dev.weir.bench.measurement;
+
+import dev.weir.bench.BenchRun;
+import dev.weir.bench.Figure;
+import dev.weir.bench.data.TpcdsData;
+import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.weir.FlightDoor;
+import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.WeirProcess;
+import java.nio.file.Path;
+
+/** The 99 queries of TPC-DS through Flight SQL: whether each is answered as DuckDB answers it. */
+public final class TpcdsFigure implements Figure {
+  @Override
+  public String name() {
+    return "tpcds";
+  }
+
+  @Override
+  public void measure(BenchRun run) throws Exception {
+    Path data = TpcdsData.folder(run.cache(), run.quick() ? "0.01" : "0.1");
+    WeirProcess weir = run.weir();
+    try (RestClient rest = run.rest();
+        FlightDoor door = new FlightDoor(run.allocator(), weir.flightPort(), weir.token());
+        DuckPeer duck = new DuckPeer(run.allocator())) {
+      Conformance.load(run, rest, duck, data, TpcdsData.PRIMARY_KEYS);
+      Conformance.compare(
+          run, "TPC-DS answers equal to DuckDB's", door, duck, TpcdsData.queries(data));
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.apply.Slugs;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.chart.ChartColumn;
+import dev.weir.crds.chart.ChartType;
+import dev.weir.crds.chart.Encoding;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.dashboard.DashboardSpec;
+import dev.weir.crds.dashboard.NamedQuery;
+import dev.weir.crds.notebook.Notebook;
+import dev.weir.crds.yaml.ParsedResource;
+import dev.weir.crds.yaml.ResourceParser;
+import dev.weir.crds.yaml.ResourceWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells what applying resources would change, without changing anything. */
+final class ApplyPreview {
+  private static final String DASHBOARDS = "/api/v1/dashboards/";
+
+  private ApplyPreview() {}
+
+  /**
+   * Prints what becomes of every resource of a text.
+   *
+   * @param source name of the file, for messages
+   * @return false when one would be refused
+   */
+  static boolean tell(ApiClient client, String source, String text) {
+    boolean right = true;
+    for (ParsedResource parsed : ResourceParser.parse(source, text)) {
+      right &= tell(client, parsed.resource());
+    }
+    return right;
+  }
+
+  /** Prints what becomes of one resource; false when it would be refused. */
+  private static boolean tell(ApiClient client, WeirResource<?, ?> wanted) {
+    String name = wanted.getKind() + "/" + wanted.getMetadata().getName();
+    WeirResource<?, ?> stored = find(client, wanted).orElse(null);
+    if (stored == null) {
+      System.out.println(name + " is new");
+    } else if (stored.getSpec().equals(wanted.getSpec())) {
+      System.out.println(name + " stays as it is");
+      return true;
+    } else {
+      System.out.println(name + " changes");
+      SpecDifference.lines(spec(stored), spec(wanted))
+          .forEach(line -> System.out.println("  " + line));
+    }
+    if (!(wanted instanceof Dashboard dashboard)) {
+      return true;
+    }
+    String path = DASHBOARDS + ApiClient.encode(Slugs.of(dashboard));
+    ObjectNode body = ResourceWriter.toTree(dashboard);
+    try {
+      JsonNode unused = client.post(path + "/check", body);
+    } catch (WeirException e) {
+      System.out.println("  It would be refused: " + e.getMessage());
+      return false;
+    }
+    if (stored instanceof Dashboard old) {
+      for (Chart chart : dashboard.getSpec().charts()) {
+        tellRows(client, path, body, old.getSpec(), dashboard.getSpec(), chart);
+      }
+    }
+    return true;
+  }
+
+  private static void tellRows(
+      ApiClient client,
+      String path,
+      ObjectNode body,
+      DashboardSpec old,
+      DashboardSpec wanted,
+      Chart chart) {
+    Optional<Chart> before =
+        old.charts().stream().filter(one -> one.name().equals(chart.name())).findFirst();
+    if (before.isEmpty() || asksTheSame(old, before.get(), wanted, chart)) {
+      return;
+    }
+    String rows = path + "/charts/" + ApiClient.encode(chart.name());
+    String difference;
+    try {
+      difference =
+          RowsDifference.text(
+              client.post(rows + "/data", ApiClient.JSON.createObjectNode()),
+              client.post(rows + "/preview", body),
+              keys(chart),
+              drawn(chart));
+    } catch (WeirException e) {
+      difference = "cannot be compared: " + e.getMessage();
+    }
+    System.out.println("  Chart " + chart.name() + ": " + difference.indent(4).strip());
+  }
+
+  /** A table does not say how many of its columns name a row. */
+  private static final int TABLE_KEYS = 3;
+
+  /** Columns that can name a row of the chart: what its marks stand for. */
+  private static List<String> keys(Chart chart) {
+    if (chart.type() == ChartType.TABLE) {
+      return chart.columns().stream().map(ChartColumn::name).limit(TABLE_KEYS).toList();
+    }
+    Encoding encoding = chart.encoding();
+    boolean crossed =
+        Set.of(ChartType.HEAT_MAP, ChartType.PIVOT_TABLE, ChartType.SANKEY).contains(chart.type());
+    return Stream.concat(
+            Stream.of(encoding.x(), encoding.series(), encoding.color(), encoding.label()),
+            crossed ? encoding.y().stream() : Stream.empty())
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> drawn(Chart chart) {
+    if (chart.type() == ChartType.TABLE) {
+      return chart.columns().stream().map(ChartColumn::name).toList();
+    }
+    Encoding encoding = chart.encoding();
+    return Stream.of(
+            keys(chart).stream(),
+            encoding.y().stream(),
+            Stream.of(encoding.value(), encoding.size(), encoding.compare()))
+        .flatMap(columns -> columns)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  private static boolean asksTheSame(
+      DashboardSpec old, Chart before, DashboardSpec wanted, Chart chart) {
+    String statement = statement(wanted, chart);
+    return statement == null
+        || statement.equals(statement(old, before))
+            && old.namespace().equals(wanted.namespace())
+            && old.filters().equals(wanted.filters())
+            && before.ignoreFilters().equals(chart.ignoreFilters())
+            && Objects.equals(before.limit(), chart.limit());
+  }
+
+  private static @Nullable String statement(DashboardSpec spec, Chart chart) {
+    return chart.sql() != null
+        ? chart.sql()
+        : spec.queries().stream()
+            .filter(query -> query.name().equals(chart.query()))
+            .map(NamedQuery::sql)
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** What is stored under that name, also when somebody made it in the browser. */
+  private static Optional<WeirResource<?, ?>> find(ApiClient client, WeirResource<?, ?> wanted) {
+    String path =
+        wanted instanceof Dashboard || wanted instanceof Notebook
+            ? "/api/v1/"
+                + wanted.getKind().toLowerCase(Locale.ROOT)
+                + "s/"
+                + ApiClient.encode(Slugs.of(wanted))
+            : "/api/v1/resources/"
+                + wanted.getKind()
+                + "/"
+                + ApiClient.encode(wanted.getMetadata().getName())
+                + "?namespace="
+                + ApiClient.encode(wanted.namespaceOrDefault());
+    try {
+      JsonNode answer = client.get(path);
+      JsonNode resource = answer.has("resource") ? answer.path("resource") : answer;
+      return ResourceWriter.fromTree(wanted.getClass(), resource).map(found -> found);
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private static JsonNode spec(WeirResource<?, ?> resource) {
+    return ResourceWriter.toTree(resource).path("spec");
+  }
+}

@@ -1,0 +1,186 @@
+package dev.weir.cli;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.datadir.ProcessRecord;
+import dev.weir.datadir.backup.Backup;
+import dev.weir.datadir.backup.BackupPlace;
+import dev.weir.datadir.backup.BackupRun;
+import dev.weir.datadir.backup.PlaceLock;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code weir backup}. */
+@Command(
+    name = "backup",
+    description = {
+      "Copy all that Weir keeps to a folder or a bucket, while it is used.",
+      "Files that an earlier backup in the same place has are not copied again."
+    },
+    footer = {
+      "",
+      "  ./weir backup /mnt/backups --keep 7",
+      "  ./weir backup --list /mnt/backups",
+      "  ./weir restore /mnt/backups --data new-folder",
+      "",
+      "A backup holds tokens and every row: keep others from reading it. For a bucket, the keys and"
+          + " the endpoint",
+      "are AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL."
+    })
+final class BackupCommand implements Callable<Integer> {
+  @Mixin Target target;
+  @Spec CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "PLACE",
+      description = "A folder, which is made when it is not there, or s3://BUCKET/PREFIX.")
+  String place;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "N",
+      description = "Then remove all backups in the place but the last N.")
+  @Nullable Integer keep;
+
+  @ArgGroup @Nullable Instead instead;
+
+  /** What is done instead of making a backup. */
+  static final class Instead {
+    @Option(names = "--list", description = "List the backups in the place.")
+    boolean list;
+
+    @Option(names = "--check", description = "Read every byte of every backup in the place.")
+    boolean check;
+
+    @Option(
+        names = "--delete",
+        paramLabel = "ID",
+        description = "Remove one backup; the others stay whole.")
+    @Nullable String delete;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try {
+      return run();
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("the backup in " + place, e);
+    }
+  }
+
+  private int run() throws IOException, InterruptedException {
+    if (keep != null && (keep < 1 || instead != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "--keep is a number from 1, and goes with making a backup.");
+    }
+    try (BackupPlace backups = BackupPlace.open(place, System.getenv(), instead == null)) {
+      if (instead == null) {
+        return make(backups);
+      }
+      if (instead.delete != null) {
+        try (PlaceLock ignored = PlaceLock.take(backups)) {
+          backups.delete(List.of(instead.delete));
+        }
+        System.out.println("Removed " + instead.delete + ".");
+        return 0;
+      }
+      return instead.check ? check(backups) : list(backups);
+    }
+  }
+
+  private int make(BackupPlace backups) throws IOException, InterruptedException {
+    try (PlaceLock ignored = PlaceLock.take(backups)) {
+      BackupRun.Made made = fromRunning(backups);
+      Terminal.endProgress();
+      System.out.printf(
+          "Backup %s: %s, of which %s are new.%n",
+          made.backup().id(),
+          size(made.backup().files().size(), made.backup().bytes()),
+          size(made.filesCopied(), made.bytesCopied()));
+      if (keep != null) {
+        List<String> ids = backups.ids();
+        backups.delete(ids.subList(0, Math.max(0, ids.size() - keep)));
+      }
+      for (String table : made.incomplete()) {
+        System.err.println(
+            "Warning: the table at "
+                + table
+                + " references files outside of its location. They were not copied for it.");
+      }
+      for (String file : made.missing()) {
+        System.err.println("Missing, so that a table is damaged: " + file);
+      }
+      return made.missing().isEmpty() ? 0 : 1;
+    }
+  }
+
+  private BackupRun.Made fromRunning(BackupPlace backups) throws IOException, InterruptedException {
+    if (target.url != null || ProcessRecord.read(target.folder()).isPresent()) {
+      return run(backups, target.client());
+    }
+    if (!Files.exists(target.folder().versionFile())) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "There is no Weir data in " + target.folder().root() + ".",
+          "Name the data folder with --data.");
+    }
+    System.err.println("Nothing runs on " + target.folder().root() + ": starts it for the backup.");
+    int port = Ports.findFree();
+    ServerProcess server = ServerProcess.start(target.folder(), port, 0, List.of());
+    try {
+      server.awaitReady();
+      return run(backups, new ApiClient(server.url(), target.token()));
+    } finally {
+      server.stop();
+    }
+  }
+
+  private static BackupRun.Made run(BackupPlace backups, ApiClient client)
+      throws IOException, InterruptedException {
+    return new BackupRun(
+            new RunningSource(client),
+            backups,
+            (files, bytes) -> Terminal.progress("  copied " + size(files, bytes)))
+        .run();
+  }
+
+  private static int list(BackupPlace backups) throws IOException {
+    for (String id : backups.ids()) {
+      Backup backup = backups.read(id);
+      System.out.printf("%s  %s%n", id, size(backup.files().size(), backup.bytes()));
+    }
+    return 0;
+  }
+
+  private static int check(BackupPlace backups) throws IOException {
+    Set<String> whole = new HashSet<>();
+    boolean good = true;
+    for (String id : backups.ids()) {
+      List<String> damaged = backups.check(backups.read(id), whole);
+      System.out.printf("%s  %s%n", id, damaged.isEmpty() ? "whole" : "damaged");
+      damaged.forEach(file -> System.out.println("  " + file));
+      good &= damaged.isEmpty();
+    }
+    return good ? 0 : 1;
+  }
+
+  static String size(long files, long bytes) {
+    return String.format(
+        Locale.ROOT, "%,d %s, %s", files, files == 1 ? "file" : "files", Progress.bytes(bytes));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.weir.cli;
+
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FileOption.Tool;
+import java.util.EnumMap;
+import java.util.Map;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Adds a flag for each {@link FileOption}, so that the command line has what SQL and REST have. */
+final class FileFlags implements IModelTransformer {
+
+  @Override
+  public CommandSpec transform(CommandSpec command) {
+    for (FileOption option : FileOption.values()) {
+      command.addOption(
+          OptionSpec.builder(option.name(Tool.COMMAND))
+              .type(String.class)
+              .paramLabel(option.accepts())
+              .description(option.description().replace("%", "%%"))
+              .build());
+    }
+    return command;
+  }
+
+  /** The options that were given. */
+  static Map<FileOption, String> of(ParseResult line) {
+    Map<FileOption, String> given = new EnumMap<>(FileOption.class);
+    for (FileOption option : FileOption.values()) {
+      String value = line.matchedOptionValue(option.name(Tool.COMMAND), null);
+      if (value != null) {
+        given.put(option, value);
+      }
+    }
+    return given;
+  }
+}

@@ -1,0 +1,22 @@
+package dev.weir.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code weir jobs cancel}. */
+@Command(name = "cancel", description = "Ask a job to stop.")
+final class JobCancelCommand implements Callable<Integer> {
+  @Mixin Target target;
+
+  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  String id;
+
+  @Override
+  public Integer call() {
+    String path = "/api/v1/jobs/" + ApiClient.encode(id);
+    System.out.print(JobText.describe(target.client().delete(path)));
+    return 0;
+  }
+}

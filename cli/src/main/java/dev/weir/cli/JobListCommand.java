@@ -1,0 +1,61 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code weir jobs ls}. */
+@Command(
+    name = "ls",
+    description =
+        "List jobs, the newest first: yours, or everybody's when you are an administrator.")
+final class JobListCommand implements Callable<Integer> {
+  enum State {
+    queued,
+    running,
+    succeeded,
+    failed,
+    cancelled
+  }
+
+  @Mixin Target target;
+
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      description = "Only those that are ${COMPLETION-CANDIDATES}.")
+  @Nullable State state;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      defaultValue = "50",
+      description = "At most so many, up to 1000 (default: ${DEFAULT-VALUE}).")
+  int limit;
+
+  @Override
+  public Integer call() {
+    String path = "/api/v1/jobs?limit=" + limit + (state == null ? "" : "&state=" + state);
+    ArrayNode columns = ApiClient.JSON.createArrayNode();
+    for (String title : List.of("ID", "SUBJECT", "OWNER", "STATE", "CREATED", "MESSAGE")) {
+      columns.addObject().put("name", title).put("type", "VARCHAR");
+    }
+    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    for (JsonNode job : target.client().get(path)) {
+      rows.addArray()
+          .add(job.path("id").asText())
+          .add(job.path("subject").asText())
+          .add(job.path("principal").asText())
+          .add(JobText.state(job))
+          .add(JobText.time(job.path("createdEpochMillis")))
+          .add(JobText.message(job));
+    }
+    System.out.print(rows.isEmpty() ? "No jobs.\n" : TextTable.render(columns, rows));
+    return 0;
+  }
+}

@@ -1,0 +1,47 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code weir jobs result}. */
+@Command(
+    name = "result",
+    description = "Print the rows of a statement that was run with --async.",
+    footer = {"", "  ./weir jobs result ID --format csv > rows.csv"})
+final class JobResultCommand implements Callable<Integer> {
+  @Mixin Target target;
+
+  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  String id;
+
+  @Option(
+      names = "--format",
+      defaultValue = "table",
+      description = "How rows are printed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+  ResultFormat format;
+
+  @Override
+  public Integer call() throws IOException {
+    ApiClient client = target.client();
+    JsonNode status = client.get("/api/v1/queries/" + ApiClient.encode(id));
+    if (status.path("error").isObject()) {
+      throw ApiClient.failure(status.path("error"));
+    }
+    if (!status.path("state").asText().equals("SUCCEEDED")) {
+      throw new WeirException(
+          ErrorCode.QUERY_NOT_FOUND,
+          "The job has not ended: it is " + status.path("state").asText() + ".",
+          "./weir jobs show " + id + " tells how far it is.");
+    }
+    format.print(client, id, System.out);
+    Terminal.printWarnings(status);
+    return 0;
+  }
+}

@@ -1,0 +1,23 @@
+package dev.weir.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code weir jobs retry}. */
+@Command(name = "retry", description = "Have a job that failed or was cancelled done again.")
+final class JobRetryCommand implements Callable<Integer> {
+  @Mixin Target target;
+
+  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  String id;
+
+  @Override
+  public Integer call() {
+    String path = "/api/v1/jobs/" + ApiClient.encode(id);
+    System.out.print(
+        JobText.describe(target.client().post(path + "/retry", ApiClient.JSON.createObjectNode())));
+    return 0;
+  }
+}

@@ -1,0 +1,22 @@
+package dev.weir.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code weir jobs show}. */
+@Command(name = "show", description = "Print all about a job.")
+final class JobShowCommand implements Callable<Integer> {
+  @Mixin Target target;
+
+  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  String id;
+
+  @Override
+  public Integer call() {
+    String path = "/api/v1/jobs/" + ApiClient.encode(id);
+    System.out.print(JobText.describe(target.client().get(path)));
+    return 0;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.weir.cli;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The variables that the {@code kubectl-weir} script sets when it runs the CLI against a cluster.
+ * They are internal to these two programs; each is null when the CLI is run directly.
+ */
+final class KubectlPlugin {
+  private KubectlPlugin() {}
+
+  /** The local end of the port-forward, which is valid only while this command runs. */
+  static @Nullable String url() {
+    return System.getenv("WEIR_PLUGIN_URL");
+  }
+
+  /** The command prefix that reaches the same Warehouse again: {@code kubectl weir -n sales}. */
+  static @Nullable String command() {
+    return System.getenv("WEIR_PLUGIN_COMMAND");
+  }
+}

@@ -1,0 +1,74 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code weir lineage}. */
+@Command(
+    name = "lineage",
+    description = {
+      "Tell where a table or view comes from, what is made of it, and who reads it: by the",
+      "statements that ran here."
+    },
+    footer = {"", "  ./weir lineage flights", "  ./weir lineage sales.orders --depth 1"})
+final class LineageCommand implements Callable<Integer> {
+  enum Format {
+    /** For people. */
+    text,
+    /** As the server tells it. */
+    json
+  }
+
+  @Mixin Target target;
+
+  @Parameters(
+      paramLabel = "TABLE",
+      description = "NAMESPACE.TABLE, or TABLE in the namespace default.")
+  String table;
+
+  @Option(
+      names = "--depth",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "Steps from one table to the next (default: ${DEFAULT-VALUE}).")
+  int depth;
+
+  @Option(
+      names = "--format",
+      defaultValue = "text",
+      description = "How it is printed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+  Format format;
+
+  @Override
+  public Integer call() {
+    ApiClient client = target.client();
+    String path = path(table);
+    JsonNode lineage = client.get(path + "/lineage?depth=" + depth);
+    JsonNode readers = client.get(path + "/readers");
+    ObjectNode both = ApiClient.JSON.createObjectNode();
+    both.set("lineage", lineage);
+    both.set("readers", readers);
+    byte[] text =
+        (format == Format.json ? both + "\n" : LineageText.of(lineage, readers))
+            .getBytes(StandardCharsets.UTF_8);
+    System.out.write(text, 0, text.length);
+    System.out.flush();
+    return 0;
+  }
+
+  /** Also {@code table/NAME}, as kubectl names objects. */
+  private static String path(String table) {
+    String name = table.startsWith("table/") ? table.substring("table/".length()) : table;
+    int dot = name.lastIndexOf('.');
+    return "/api/v1/catalog/"
+        + ApiClient.encode(dot < 0 ? "default" : name.substring(0, dot))
+        + "/"
+        + ApiClient.encode(name.substring(dot + 1));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.weir.cli;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.LocalStore;
+import dev.weir.datadir.backup.Backup;
+import dev.weir.datadir.backup.BackupPlace;
+import dev.weir.datadir.backup.RestoreRun;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code weir restore}. */
+@Command(
+    name = "restore",
+    description = "Make a new data folder of a backup.",
+    footer = {
+      "",
+      "  ./weir restore /mnt/backups --data new-folder",
+      "  ./weir up --data new-folder",
+      "",
+      "Tables go into the folder, or into the bucket that WEIR_STORAGE_BUCKET names, as at ./weir up."
+    })
+final class RestoreCommand implements Callable<Integer> {
+  @Mixin Place target;
+  @Spec CommandSpec spec;
+
+  @Parameters(paramLabel = "PLACE", description = "What ./weir backup was given.")
+  String place;
+
+  @Option(
+      names = "--backup",
+      paramLabel = "ID",
+      description = "Which one, of those that ./weir backup --list names (default: the newest).")
+  @Nullable String id;
+
+  @Override
+  public Integer call() {
+    try {
+      return run();
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("restoring from " + place, e);
+    }
+  }
+
+  private int run() throws IOException {
+    DataFolder folder = target.folder();
+    requireEmpty(folder);
+    try (BackupPlace backups = BackupPlace.open(place, System.getenv(), false)) {
+      Backup backup = id == null ? newest(backups) : backups.read(id);
+      Files.createDirectories(folder.root());
+      try (ObjectStore objects = LocalStore.open(folder, ServerSettings.ofProcess().bucket())) {
+        new RestoreRun(backups, backup, folder, objects)
+            .run(
+                (files, bytes) ->
+                    Terminal.progress("  restored " + BackupCommand.size(files, bytes)));
+      } catch (IOException | RuntimeException failure) {
+        empty(folder);
+        throw failure;
+      }
+      Terminal.endProgress();
+      System.out.printf(
+          "Restored backup %s into %s: %s.%n",
+          backup.id(), folder.root(), BackupCommand.size(backup.files().size(), backup.bytes()));
+      System.out.println(Suggestions.adapt("Start it: ./weir up", spec.commandLine()));
+      return 0;
+    }
+  }
+
+  private Backup newest(BackupPlace backups) throws IOException {
+    return backups
+        .newest()
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    "There is no complete backup in " + place + ".",
+                    "Name the place that ./weir backup was given."));
+  }
+
+  private static void requireEmpty(DataFolder folder) throws IOException {
+    if (!Files.exists(folder.root())) {
+      return;
+    }
+    try (Stream<Path> entries = Files.list(folder.root())) {
+      if (entries.findAny().isPresent()) {
+        throw new WeirException(
+            ErrorCode.DATA_FOLDER_UNUSABLE,
+            "The folder " + folder.root() + " is not empty.",
+            "Give a new folder with --data, or move this one away first.");
+      }
+    }
+  }
+
+  /** The folder was empty before: all that is in it was restored. */
+  private static void empty(DataFolder folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder.root())) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.ExportFormat;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Has a worker write the whole result of a query as a file, and fetches that. */
+final class ResultExport {
+  private static final long LOOK_MILLIS = 200;
+
+  private final ApiClient client;
+  private final Path file;
+
+  ResultExport(ApiClient client, Path file) {
+    this.client = client;
+    this.file = file;
+  }
+
+  void run(String sql, @Nullable String namespace, @Nullable String cluster)
+      throws IOException, InterruptedException {
+    String name = String.valueOf(file.getFileName());
+    ExportFormat format = format(name);
+    ObjectNode body = ApiClient.JSON.createObjectNode();
+    body.put("sql", sql);
+    body.put("format", format.name());
+    body.put("name", name.substring(0, name.length() - format.ending().length() - 1));
+    body.put("namespace", namespace);
+    body.put("cluster", cluster);
+    JsonNode job = await(client.post("/api/v1/exports", body));
+    if (!job.path("state").asText().equals("SUCCEEDED")) {
+      throw job.path("error").isObject()
+          ? ApiClient.failure(job.path("error"))
+          : new WeirException(ErrorCode.CANCELLED, "The export was cancelled.");
+    }
+    try (OutputStream out = Files.newOutputStream(file)) {
+      client.copy("/api/v1/exports/" + job.path("id").asText() + "/file", "*/*", out);
+    }
+    System.err.printf(
+        "%s: %s, %s%n",
+        file,
+        Progress.rows(job.at("/file/rows").asLong()),
+        Progress.bytes(job.at("/file/bytes").asLong()));
+  }
+
+  private static ExportFormat format(String name) {
+    return Arrays.stream(ExportFormat.values())
+        .filter(each -> name.toLowerCase(Locale.ROOT).endsWith("." + each.ending()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.BAD_REQUEST,
+                    "The name " + name + " does not say what the file is to be.",
+                    "Let it end in .csv, .xlsx or .parquet."));
+  }
+
+  /** The job at its end. It is cancelled when the command is interrupted. */
+  private JsonNode await(JsonNode submitted) throws InterruptedException {
+    String path = "/api/v1/jobs/" + submitted.path("id").asText();
+    Thread canceller = new Thread(() -> client.delete(path));
+    Runtime.getRuntime().addShutdownHook(canceller);
+    JsonNode job = submitted;
+    while (job.path("state").asText().matches("QUEUED|RUNNING")) {
+      Terminal.progress(JobText.state(job) + " · " + JobText.message(job) + " · Ctrl-C cancels");
+      Thread.sleep(LOOK_MILLIS);
+      job = client.get(path);
+    }
+    Terminal.endProgress();
+    Runtime.getRuntime().removeShutdownHook(canceller);
+    return job;
+  }
+}

@@ -1,0 +1,191 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What differs between the rows that a chart has and those that it would have, side by side. For
+ * one comparison.
+ */
+final class RowsDifference {
+  /** Rows that are shown; the others are counted. */
+  static final int ROWS_SHOWN = 5;
+
+  /** The same figure, added up in another order, is the same within this share of it. */
+  private static final double NOISE = 1e-9;
+
+  private static final MathContext SHOWN = new MathContext(6);
+  private static final JsonNode ABSENT = TextNode.valueOf("–");
+
+  private final JsonNode old;
+  private final JsonNode now;
+  private final List<String> before;
+  private final List<String> after;
+
+  private RowsDifference(JsonNode old, JsonNode now) {
+    this.old = old;
+    this.now = now;
+    this.before = names(old);
+    this.after = names(now);
+  }
+
+  private record Pair(@Nullable JsonNode old, @Nullable JsonNode now) {}
+
+  /**
+   * The difference in words and rows.
+   *
+   * @param old the answer with {@code columns} and {@code rows} that the chart has now
+   * @param now the one that it would have
+   * @param named columns that can name a row, the first of them where these are enough
+   * @param drawn columns that the chart shows; none: all
+   */
+  static String text(JsonNode old, JsonNode now, List<String> named, List<String> drawn) {
+    RowsDifference difference = new RowsDifference(old, now);
+    return difference.text(difference.keys(named), drawn);
+  }
+
+  /** The fewest of the columns that name each row; none when even all do not. */
+  private List<String> keys(List<String> named) {
+    return IntStream.rangeClosed(1, named.size())
+        .mapToObj(count -> named.subList(0, count))
+        .filter(
+            keys ->
+                byKey(old, before, keys).size() == old.path("rows").size()
+                    && byKey(now, after, keys).size() == now.path("rows").size())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private String text(List<String> keys, List<String> drawn) {
+    Set<String> columns = new LinkedHashSet<>(drawn);
+    if (drawn.isEmpty()) {
+      columns.addAll(before);
+      columns.addAll(after);
+    }
+    List<Pair> all =
+        keys.isEmpty() ? pairs() : pairs(byKey(old, before, keys), byKey(now, after, keys));
+    columns.removeAll(keys);
+    List<Pair> different =
+        all.stream()
+            .filter(
+                pair ->
+                    pair.old() == null
+                        || pair.now() == null
+                        || columns.stream().anyMatch(column -> differs(pair, column)))
+            .toList();
+    if (different.isEmpty()) {
+      return "the same numbers";
+    }
+    List<Pair> shown = different.subList(0, Math.min(ROWS_SHOWN, different.size()));
+    String head = different.size() + " of " + all.size() + " rows differ";
+    String more = different.size() > ROWS_SHOWN ? ", the first " + ROWS_SHOWN + ":" : ":";
+    return head + more + "\n" + table(shown, keys, columns);
+  }
+
+  private String table(List<Pair> shown, List<String> keys, Set<String> columns) {
+    ArrayNode heads = ApiClient.JSON.createArrayNode();
+    for (String key : keys) {
+      heads.addObject().put("name", key).put("type", type(key));
+    }
+    List<String> compared =
+        columns.stream()
+            .filter(column -> shown.stream().anyMatch(pair -> differs(pair, column)))
+            .toList();
+    for (String column : compared) {
+      heads.addObject().put("name", column).put("type", type(column));
+      heads.addObject().put("name", column + " (new)").put("type", type(column));
+    }
+    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    for (Pair pair : shown) {
+      ArrayNode row = rows.addArray();
+      for (String key : keys) {
+        row.add(
+            pair.now() == null
+                ? cell(pair.old(), before.indexOf(key))
+                : cell(pair.now(), after.indexOf(key)));
+      }
+      for (String column : compared) {
+        row.add(rounded(cell(pair.old(), before.indexOf(column))));
+        row.add(rounded(cell(pair.now(), after.indexOf(column))));
+      }
+    }
+    return TextTable.render(heads, rows);
+  }
+
+  private static List<String> names(JsonNode answer) {
+    List<String> names = new ArrayList<>();
+    answer.path("columns").forEach(column -> names.add(column.path("name").asText()));
+    return names;
+  }
+
+  private static Map<String, JsonNode> byKey(
+      JsonNode answer, List<String> names, List<String> keys) {
+    Map<String, JsonNode> found = new LinkedHashMap<>();
+    for (JsonNode row : answer.path("rows")) {
+      StringBuilder name = new StringBuilder();
+      keys.forEach(key -> name.append(cell(row, names.indexOf(key))).append('\n'));
+      found.put(name.toString(), row);
+    }
+    return found;
+  }
+
+  private static List<Pair> pairs(Map<String, JsonNode> old, Map<String, JsonNode> now) {
+    Set<String> keys = new LinkedHashSet<>(now.keySet());
+    keys.addAll(old.keySet());
+    return keys.stream().map(key -> new Pair(old.get(key), now.get(key))).toList();
+  }
+
+  /** Rows of the same place, where nothing names them. */
+  private List<Pair> pairs() {
+    List<Pair> pairs = new ArrayList<>();
+    for (int i = 0; i < Math.max(old.path("rows").size(), now.path("rows").size()); i++) {
+      pairs.add(new Pair(old.path("rows").get(i), now.path("rows").get(i)));
+    }
+    return pairs;
+  }
+
+  private boolean differs(Pair pair, String column) {
+    JsonNode a = cell(pair.old(), before.indexOf(column));
+    JsonNode b = cell(pair.now(), after.indexOf(column));
+    if (a.isNumber() && b.isNumber()) {
+      double most = Math.max(Math.abs(a.asDouble()), Math.abs(b.asDouble()));
+      return Math.abs(a.asDouble() - b.asDouble()) > NOISE * most;
+    }
+    return !a.equals(b);
+  }
+
+  private static JsonNode cell(@Nullable JsonNode row, int at) {
+    return row == null || at < 0 ? ABSENT : row.path(at);
+  }
+
+  /** A fraction with as many digits as somebody compares. */
+  private static JsonNode rounded(JsonNode cell) {
+    if (!cell.isNumber() || cell.isIntegralNumber()) {
+      return cell;
+    }
+    BigDecimal brief = cell.decimalValue().round(SHOWN).stripTrailingZeros();
+    return TextNode.valueOf(brief.toPlainString());
+  }
+
+  private String type(String column) {
+    for (JsonNode answer : List.of(now, old)) {
+      for (JsonNode one : answer.path("columns")) {
+        if (one.path("name").asText().equals(column)) {
+          return one.path("type").asText();
+        }
+      }
+    }
+    return "";
+  }
+}

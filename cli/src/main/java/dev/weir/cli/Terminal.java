@@ -1,0 +1,66 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.WeirException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** What a person reads on the terminal: failures, and one line of progress that is written over. */
+final class Terminal {
+  private static final boolean INTERACTIVE =
+      System.console() != null && System.console().isTerminal();
+
+  private Terminal() {}
+
+  static void printFailure(WeirException failure, CommandLine command) {
+    printFailure(failure, null, command);
+  }
+
+  /**
+   * Prints code, message and hint, and under the statement's line a caret where the failure has a
+   * place.
+   *
+   * @param command that failed
+   */
+  static void printFailure(WeirException failure, @Nullable String statement, CommandLine command) {
+    System.err.println(
+        failure.code() + ": " + Suggestions.adapt(String.valueOf(failure.getMessage()), command));
+    SourcePosition at = failure.position();
+    if (at != null && statement != null) {
+      String[] lines = statement.split("\n", -1);
+      if (at.line() >= 1 && at.line() <= lines.length) {
+        String number = at.line() + " | ";
+        System.err.println("  " + number + lines[at.line() - 1].replace('\t', ' '));
+        System.err.println(
+            " ".repeat(2 + number.length() + Math.max(0, at.column() - 1))
+                + "^".repeat(Math.max(1, at.length())));
+      }
+    }
+    if (failure.hint() != null) {
+      System.err.println("  " + Suggestions.adapt(failure.hint(), command));
+    }
+  }
+
+  /** Prints the warnings of a {@code QueryStatus} to standard error. */
+  static void printWarnings(JsonNode status) {
+    status.path("warnings").forEach(warning -> System.err.println("Warning: " + warning.asText()));
+  }
+
+  /** Replaces the progress line; does nothing when nobody watches. */
+  static void progress(String text) {
+    if (INTERACTIVE) {
+      System.err.print("\r\u001b[2K" + text);
+      System.err.flush();
+    }
+  }
+
+  /** Removes the progress line. */
+  static void endProgress() {
+    progress("");
+  }
+
+  static boolean isInteractive() {
+    return INTERACTIVE;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Arrays;
+
+/**
+ * Rows as aligned text: numbers to the right. Long values are cut where a person looks at many of
+ * them: on a terminal, when there are several columns and rows.
+ */
+final class TextTable {
+  private static final int TERMINAL_WIDTH_MAX = 60;
+
+  private TextTable() {}
+
+  /**
+   * @param columns array of objects with {@code name} and {@code type}
+   * @param rows array of arrays
+   * @return lines, each with its line end; a header only when there are columns
+   */
+  static String render(JsonNode columns, JsonNode rows) {
+    return render(columns, rows, Terminal.isInteractive() ? TERMINAL_WIDTH_MAX : Integer.MAX_VALUE);
+  }
+
+  /** The same with values of at most {@code widthMax} characters. */
+  static String render(JsonNode columns, JsonNode rows, int widthMax) {
+    int count = columns.size();
+    int widthKept = count == 1 || rows.size() == 1 ? Integer.MAX_VALUE : widthMax;
+    String[][] cells = new String[rows.size() + 1][count];
+    int[] widths = new int[count];
+    boolean[] numeric = new boolean[count];
+    for (int c = 0; c < count; c++) {
+      cells[0][c] = columns.get(c).path("name").asText();
+      numeric[c] = isNumeric(columns.get(c).path("type").asText());
+      for (int r = 0; r < rows.size(); r++) {
+        String text = text(rows.get(r).get(c));
+        // Nothing is beside or below it: a statement of SHOW CREATE is printed as it was written.
+        boolean keepsLines = rows.size() == 1 && c == count - 1;
+        cells[r + 1][c] =
+            keepsLines ? text : cut(text.replace("\n", "⏎").replace("\t", " "), widthKept);
+      }
+      for (String[] row : cells) {
+        widths[c] = Math.max(widths[c], width(row[c]));
+      }
+    }
+    StringBuilder out = new StringBuilder();
+    for (int r = 0; r < cells.length; r++) {
+      appendRow(out, cells[r], widths, numeric);
+      if (r == 0 && count > 0) {
+        String[] rule = new String[count];
+        Arrays.setAll(rule, c -> "─".repeat(widths[c]));
+        appendRow(out, rule, widths, numeric);
+      }
+    }
+    return out.toString();
+  }
+
+  private static void appendRow(
+      StringBuilder out, String[] cells, int[] widths, boolean[] numeric) {
+    StringBuilder line = new StringBuilder();
+    for (int c = 0; c < cells.length; c++) {
+      String padding = " ".repeat(widths[c] - width(cells[c]));
+      line.append(c == 0 ? "" : "  ");
+      line.append(numeric[c] ? padding + cells[c] : cells[c] + padding);
+    }
+    out.append(line.toString().stripTrailing()).append('\n');
+  }
+
+  private static boolean isNumeric(String type) {
+    return type.matches("(U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL.*)");
+  }
+
+  private static String text(JsonNode value) {
+    if (value == null || value.isNull()) {
+      return "NULL";
+    }
+    return value.isContainerNode() ? value.toString() : value.asText();
+  }
+
+  private static String cut(String text, int width) {
+    return text.length() <= width ? text : text.substring(0, width - 1) + "…";
+  }
+
+  /** Columns on a terminal of the widest line. */
+  private static int width(String text) {
+    return text.lines().mapToInt(TextTable::lineWidth).max().orElse(0);
+  }
+
+  /** Near enough: code points, wide ones of East Asia twice. */
+  private static int lineWidth(String line) {
+    return line.codePoints()
+        .map(
+            point ->
+                Character.getType(point) == Character.NON_SPACING_MARK
+                    ? 0
+                    : Character.isIdeographic(point) || point >= 0x1F300 ? 2 : 1)
+        .sum();
+  }
+}

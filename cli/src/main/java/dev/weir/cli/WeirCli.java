@@ -1,0 +1,133 @@
+package dev.weir.cli;
+
+import dev.weir.contracts.error.WeirException;
+import java.util.Arrays;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** The {@code weir} command. Exit codes: 0 done, 1 the command failed, 2 it was not understood. */
+@Command(
+    name = "weir",
+    description = {"An analytics stack from custom resources, on a laptop or in Kubernetes.", ""},
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      UpCommand.class,
+      DownCommand.class,
+      StatusCommand.class,
+      ApplyCommand.class,
+      DiffCommand.class,
+      GetCommand.class,
+      DeleteCommand.class,
+      SqlCommand.class,
+      LoadCommand.class,
+      LineageCommand.class,
+      TokenCommand.class,
+      JobsCommand.class,
+      AuditCommand.class,
+      SearchCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
+      DoctorCommand.class,
+      AutoComplete.GenerateCompletion.class,
+      HelpCommand.class
+    },
+    footer = {
+      "",
+      "Start here:",
+      "  ./weir up -f examples/flights     a warehouse with three million flights and a dashboard",
+      "  ./weir sql \"SELECT origin, count(*) FROM flights GROUP BY 1 ORDER BY 2 DESC LIMIT 5\"",
+      "",
+      "In a clone also: test (everything), bench (figures against peers), cluster (a Kubernetes on"
+          + " this machine),",
+      "images (for a cluster), package (an archive for machines without a JDK); --help after each"
+          + " tells more.",
+      "Completion for bash and zsh: source <(./weir generate-completion)"
+    })
+public final class WeirCli {
+  private static final int HELP_WIDTH = 110;
+
+  private WeirCli() {}
+
+  /** Runs one command and ends the JVM with its exit code. */
+  public static void main(String[] args) {
+    System.exit(execute(args));
+  }
+
+  /** Runs one command; standard output and error are the process's. */
+  public static int execute(String... args) {
+    CommandLine line = line();
+    if (args.length == 0) {
+      line.usage(System.out);
+      return 0;
+    }
+    return line.execute(args);
+  }
+
+  /** All commands, none of which has run. */
+  static CommandLine line() {
+    CommandLine line = new CommandLine(new WeirCli());
+    line.setExecutionExceptionHandler((failure, command, result) -> report(failure, command));
+    line.setParameterExceptionHandler(WeirCli::explainUsage);
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.setUsageHelpWidth(HELP_WIDTH);
+    offerHelp(line);
+    line.getCommandSpec()
+        .version("weir " + WeirCli.class.getPackage().getImplementationVersion())
+        .addOption(
+            OptionSpec.builder("-V", "--version")
+                .versionHelp(true)
+                .description("Tell which version this is.")
+                .build());
+    return line;
+  }
+
+  /**
+   * {@code --help} after every command, also one of a command: {@code help} knows only the first.
+   * Its examples can be typed as they are printed.
+   */
+  private static void offerHelp(CommandLine line) {
+    CommandSpec command = line.getCommandSpec();
+    String[] examples = command.usageMessage().footer();
+    command
+        .usageMessage()
+        .footer(
+            Arrays.stream(examples)
+                .map(example -> Suggestions.adapt(example, line))
+                .toArray(String[]::new));
+    if (command.findOption("--help") == null) {
+      command.addOption(
+          OptionSpec.builder("-h", "--help")
+              .usageHelp(true)
+              .description("Tell how this is used.")
+              .build());
+    }
+    line.getSubcommands().values().stream()
+        .filter(each -> !(each.getCommand() instanceof HelpCommand))
+        .forEach(WeirCli::offerHelp);
+  }
+
+  private static int report(Exception failure, CommandLine command) {
+    if (failure instanceof WeirException known) {
+      Terminal.printFailure(known, command);
+    } else {
+      System.err.println("INTERNAL: " + failure);
+      failure.printStackTrace(System.err);
+    }
+    return 1;
+  }
+
+  private static int explainUsage(ParameterException failure, String[] args) {
+    CommandLine command = failure.getCommandLine();
+    System.err.println(failure.getMessage());
+    CommandLine.UnmatchedArgumentException.printSuggestions(failure, command.getErr());
+    CommandSpec spec = command.getCommandSpec();
+    System.err.println(
+        Suggestions.adapt("See: ./" + spec.qualifiedName() + " --help", spec.root().commandLine()));
+    return 2;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.weir.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DifferencesTest {
+  private static final String HOURS =
+      """
+      {"columns": [{"name": "hour", "type": "BIGINT"}, {"name": "late", "type": "DOUBLE"}],
+       "rows": %s}""";
+
+  @Test
+  void shouldNameTheFieldsThatDiffer() throws IOException {
+    assertThat(
+            SpecDifference.lines(
+                json(
+                    """
+                    {"title": "A", "charts": [{"name": "x", "sql": "SELECT 1"}, {"name": "y"}]}"""),
+                json(
+                    """
+                    {"title": "B", "folder": "ops",
+                     "charts": [{"name": "z"}, {"name": "x", "sql": "SELECT\\n2"}]}""")))
+        .containsExactly(
+            "title: \"A\" → \"B\"",
+            "charts[x].sql: \"SELECT 1\" → \"SELECT 2\"",
+            "charts[y]: removed",
+            "charts[z]: new",
+            "folder: new \"ops\"");
+  }
+
+  @Test
+  void shouldPutOldAndNewRowsSideBySide() throws IOException {
+    // Given a row that only has a rounding error, one that differs, one that goes and one that
+    // comes
+    JsonNode old = json(HOURS.formatted("[[5, 0.30000000000000004], [6, 0.2], [7, 1]]"));
+    JsonNode now = json(HOURS.formatted("[[8, 0.4], [6, 0.25], [5, 0.3]]"));
+
+    // Then
+    assertThat(RowsDifference.text(old, now, List.of("hour"), List.of()))
+        .isEqualTo(
+            """
+            3 of 4 rows differ:
+            hour  late  late (new)
+            ────  ────  ──────────
+               8     –         0.4
+               6   0.2        0.25
+               7     1           –
+            """);
+    assertThat(RowsDifference.text(old, old, List.of("hour"), List.of()))
+        .isEqualTo("the same numbers");
+  }
+
+  @Test
+  void shouldCompareByPlaceWhereNothingNamesARow() throws IOException {
+    assertThat(
+            RowsDifference.text(
+                json(HOURS.formatted("[[1, 1], [1, 2]]")),
+                json(HOURS.formatted("[[1, 1]]")),
+                List.of("hour"),
+                List.of()))
+        .startsWith("1 of 2 rows differ:\nhour  hour (new)  late  late (new)");
+  }
+
+  @Test
+  void shouldCompareOnlyWhatTheChartShows() throws IOException {
+    assertThat(
+            RowsDifference.text(
+                json(HOURS.formatted("[[1, 1]]")),
+                json(HOURS.formatted("[[1, 2]]")),
+                List.of("hour"),
+                List.of("hour")))
+        .isEqualTo("the same numbers");
+  }
+
+  private static JsonNode json(String text) throws IOException {
+    return ApiClient.JSON.readTree(text);
+  }
+}

@@ -1,0 +1,96 @@
+package dev.weir.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.FolderLock;
+import dev.weir.datadir.ProcessRecord;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WeirCliTest {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"up", "sql", "audit", "audit ls"})
+  void shouldTellHowACommandIsUsed(String command) {
+    Run run = run((command + " --help").split(" ", -1));
+
+    assertThat(run.code()).isZero();
+    assertThat(run.out()).contains("weir " + command).contains("Tell how this is used.");
+  }
+
+  @Test
+  void shouldNameTheHelpThatThereIs() {
+    Run run = run("audit", "ls", "--limit", "0");
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.err())
+        .contains("--limit is a number from 1.")
+        .contains("See: ./weir audit ls --help");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-- five\nSELECT 5", "--five\nSELECT 5", "-- five"})
+  void shouldTakeACommentForAStatement(String statement) {
+    // Nothing runs there, which is found out after the arguments were understood.
+    Run run = run("sql", "--data", folder.toString(), statement, "--format", "csv");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.err())
+        .contains("No Weir runs on the data folder")
+        .contains("./weir up --data " + folder);
+  }
+
+  @Test
+  void shouldRefuseAnOptionThatThereIsNot() {
+    Run run = run("sql", "--fromat", "csv", "SELECT 5");
+
+    assertThat(run.code()).isEqualTo(2);
+    assertThat(run.err()).contains("'--fromat'").contains("./weir sql --help");
+  }
+
+  @Test
+  void shouldLeaveAProcessAloneThatHasTheNumberOfOneThatWasKilled() throws Exception {
+    DataFolder data = DataFolder.at(folder.resolve("data"));
+    data.prepare();
+    FolderLock.take(data).close();
+    Process other = new ProcessBuilder("sleep", "600").start();
+    try {
+      new ProcessRecord(other.pid(), 7400, 7410, 0).write(data);
+
+      Run run = run("down", "--data", data.root().toString());
+
+      assertThat(run.code()).isZero();
+      assertThat(run.out()).contains("Nothing runs on");
+      assertThat(other.isAlive()).isTrue();
+    } finally {
+      other.destroyForcibly();
+    }
+  }
+
+  private record Run(int code, String out, String err) {}
+
+  private static Run run(String... args) {
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    ByteArrayOutputStream failed = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(written, true, StandardCharsets.UTF_8));
+    System.setErr(new PrintStream(failed, true, StandardCharsets.UTF_8));
+    try {
+      int code = WeirCli.execute(args);
+      return new Run(
+          code, written.toString(StandardCharsets.UTF_8), failed.toString(StandardCharsets.UTF_8));
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.weir.dist;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.e2e.cluster.build.BuildCache;
+import dev.weir.e2e.cluster.image.LayerWriter;
+import dev.weir.e2e.cluster.image.RuntimeLayer;
+import dev.weir.e2e.cluster.process.Command;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Weir for machines like this one as a single file: launcher, Java runtime, application and
+ * examples. The same commit makes the same bytes as long as the build makes the same classes.
+ */
+public final class LaptopArchive {
+  private static final String JAR = "local-";
+
+  private final Path clone;
+  private final Path app;
+  private final BuildCache cache;
+
+  /**
+   * @param clone whose module {@code local} is built
+   */
+  public LaptopArchive(Path clone, BuildCache cache) {
+    this.clone = clone;
+    this.app = clone.resolve("server").resolve("target").resolve("quarkus-app");
+    this.cache = cache;
+  }
+
+  /** Writes {@code weir-VERSION-OS-ARCH.tar.gz} into the folder. */
+  public Path write(Path folder) throws IOException {
+    String name = "weir-" + version() + "-" + platform();
+    Path archive = folder.resolve(name + ".tar.gz");
+    Path unfinished = folder.resolve(name + ".unfinished");
+    Files.createDirectories(folder);
+    try {
+      try (OutputStream file = Files.newOutputStream(unfinished);
+          LayerWriter writer = new LayerWriter(new GZIPOutputStream(file, 1 << 16), committed())) {
+        write(writer, name);
+      }
+      Files.move(unfinished, archive, StandardCopyOption.REPLACE_EXISTING);
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
+    return archive;
+  }
+
+  private void write(LayerWriter writer, String name) throws IOException {
+    writer.copy(clone.resolve("dist/src/main/archive/weir"), name + "/weir");
+    writer.copy(clone.resolve("kubectl-weir"), name + "/kubectl-weir");
+    writer.copy(clone.resolve("LICENSE"), name + "/LICENSE");
+    writer.tree(clone.resolve("examples"), name + "/examples");
+    String libraries = name + "/lib";
+    writer.copy(clone.resolve("cli/src/main/launch/launch.sh"), libraries + "/launch.sh");
+    writer.layer(RuntimeLayer.require(cache), RuntimeLayer.HOME, libraries + "/java");
+    for (String part : List.of("app", "quarkus")) {
+      writer.tree(app.resolve(part), libraries + "/app/" + part);
+    }
+    writer.copy(app.resolve("quarkus-run.jar"), libraries + "/app/quarkus-run.jar");
+    // Classes get smaller when they are compressed together than one by one in their jars.
+    new NativeLibraries(System.getProperty("os.arch"), 0)
+        .write(app.resolve("lib"), writer, libraries + "/app/lib", libraries + "/native");
+  }
+
+  /** As the built application is called. */
+  private String version() throws IOException {
+    try (Stream<Path> jars = Files.list(app.resolve("app"))) {
+      return jars.map(jar -> jar.getFileName().toString())
+          .filter(jar -> jar.startsWith(JAR))
+          .map(jar -> jar.substring(JAR.length(), jar.length() - ".jar".length()))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new WeirException(
+                      ErrorCode.INVALID_CONFIGURATION,
+                      "module server is not built",
+                      "Build it first: ./mvnw package -DskipTests -pl server -am"));
+    }
+  }
+
+  /** As {@code uname -sm} says it, in small letters. */
+  private static String platform() {
+    String architecture = System.getProperty("os.arch");
+    return System.getProperty("os.name").toLowerCase(Locale.ROOT)
+        + "-"
+        + (architecture.equals("amd64") ? "x86_64" : architecture);
+  }
+
+  /** All files are as old as the commit: a newer version is seen to be another. */
+  private Instant committed() {
+    Command log = Command.of("git", "log", "-1", "--format=%ct").in(clone);
+    return Command.exists("git") && log.succeeds()
+        ? Instant.ofEpochSecond(Long.parseLong(log.run("ask for the commit").strip()))
+        : Instant.now();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.weir.dist;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.e2e.cluster.ClusterSpec;
+import dev.weir.e2e.cluster.build.ClusterBinaries;
+import dev.weir.e2e.cluster.build.Progress;
+import dev.weir.e2e.cluster.local.LocalCluster;
+import dev.weir.e2e.cluster.local.LocalClusters;
+import dev.weir.e2e.cluster.process.Command;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The operator's training: it serves a real API server, which has no nodes, until it has made the
+ * quickstart's objects.
+ *
+ * @param project folder with the chart and the quickstart
+ * @param binaries of the API server
+ */
+record OperatorTraining(Path project, ClusterBinaries binaries)
+    implements StartupCacheLayer.Training {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final String KUBECONFIG = StartupCacheLayer.WORK + "/kubeconfig";
+  private static final int END_MINUTES = 3;
+
+  @Override
+  public void run(UnpackedImage image, String option) throws IOException {
+    Progress silent =
+        new Progress(
+            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+    try (LocalCluster cluster =
+        new LocalClusters(project, silent)
+            .up(new ClusterSpec("training", image.folder(), 0, List.of()))) {
+      new WeirRelease(project, binaries).installWithoutNodes(cluster.kubeconfig());
+      image.add(cluster.kubeconfig(), KUBECONFIG);
+      Path log = image.folder().resolve("operator.log");
+      Process operator = image.program(variables(option)).startDetached(log);
+      endWithThisProcess(operator, cluster);
+      try {
+        use(cluster);
+        end(operator, log);
+      } finally {
+        operator.destroyForcibly();
+      }
+    }
+  }
+
+  /** Neither would, when somebody interrupts the training. */
+  private static void endWithThisProcess(Process operator, LocalCluster cluster) {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  operator.destroyForcibly();
+                  cluster.close();
+                }));
+  }
+
+  private static Map<String, String> variables(String option) throws IOException {
+    return Map.ofEntries(
+        Map.entry("JDK_JAVA_OPTIONS", option),
+        Map.entry("KUBECONFIG", "/" + KUBECONFIG),
+        Map.entry("QUARKUS_HTTP_HOST", LOOPBACK),
+        Map.entry("QUARKUS_HTTP_PORT", "0"),
+        Map.entry("WEIR_IMAGE_REPOSITORY", "weir.dev/weir"),
+        Map.entry("WEIR_IMAGE_TAG", "training"),
+        Map.entry("WEIR_NAMESPACE", WeirRelease.NAMESPACE),
+        Map.entry("WEIR_POD", "training"),
+        Map.entry("WEIR_WEBHOOK_HOST", LOOPBACK),
+        Map.entry("WEIR_WEBHOOK_PORT", Integer.toString(freePort())));
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  private void use(LocalCluster cluster) {
+    await(cluster, "create", "--namespace=" + WeirRelease.NAMESPACE, "lease/weir-operator");
+    await(
+        cluster,
+        "condition=Established",
+        "crd/warehouses.weir.dev",
+        "crd/computeclusters.weir.dev");
+    kubectl(cluster, "apply", "-f", project.resolve("examples/kubernetes/quickstart").toString());
+    await(cluster, "jsonpath={.status.conditions}", "warehouse/lake", "computecluster/default");
+    await(cluster, "create", "statefulset/lake-meta", "deployment/lake-web");
+  }
+
+  private void await(LocalCluster cluster, String condition, String... objects) {
+    kubectl(
+        cluster,
+        Stream.concat(Stream.of("wait", "--timeout=2m", "--for=" + condition), Stream.of(objects))
+            .toArray(String[]::new));
+  }
+
+  private void kubectl(LocalCluster cluster, String... words) {
+    String unused =
+        Command.of(binaries.kubectl().toString())
+            .and(words)
+            .with("KUBECONFIG", cluster.kubeconfig().toString())
+            .run("train the operator");
+  }
+
+  /** The JVM writes the cache when it is asked to end. */
+  private static void end(Process operator, Path log) throws IOException {
+    operator.children().forEach(ProcessHandle::destroy);
+    try {
+      if (operator.waitFor(END_MINUTES, TimeUnit.MINUTES)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new WeirException(
+        ErrorCode.DEADLINE_EXCEEDED,
+        "the operator's training did not end; it said\n" + Files.readString(log),
+        "A very busy machine may only need another try.");
+  }
+}

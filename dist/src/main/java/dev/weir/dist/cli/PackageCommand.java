@@ -1,0 +1,48 @@
+package dev.weir.dist.cli;
+
+import dev.weir.dist.LaptopArchive;
+import dev.weir.e2e.cluster.build.BuildCache;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./weir package}: Weir for a laptop in one file. Exit codes as cluster. */
+@Command(
+    name = "weir package",
+    mixinStandardHelpOptions = true,
+    usageHelpWidth = 100,
+    description = {
+      "Make one file of everything that the command line needs, for machines with this system.",
+      "They need no JDK, no Node.js and no clone: unpack it and start weir."
+    })
+public final class PackageCommand implements Callable<Integer> {
+  @Option(
+      names = "--output",
+      paramLabel = "DIR",
+      description = "Folder for the file (default: server/target of the clone).")
+  Path folder = Launched.root().resolve("server").resolve("target");
+
+  /** Runs it and ends the JVM with its exit code. */
+  public static void main(String[] args) {
+    Launched.exit(new PackageCommand(), args);
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Path archive = new LaptopArchive(Launched.root(), BuildCache.ofUser()).write(folder);
+    String name = archive.getFileName().toString();
+    System.out.printf(
+        """
+        %s  %,d MB
+
+        To try it:
+          tar -xzf %s -C /tmp
+          /tmp/%s/weir up
+        """,
+        archive, Files.size(archive) / 1_000_000, archive, name.replaceFirst("\\.tar\\.gz$", ""));
+    return 0;
+  }
+}

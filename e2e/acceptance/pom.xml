@@ -1,0 +1,51 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.weir</groupId><artifactId>weir</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>acceptance</artifactId>
+  <packaging>jar</packaging>
+  <name>Weir: acceptance</name>
+  <description>Tests of the finished product: its images on real pods, its archive, a fresh clone.</description>
+  <dependencies>
+    <!-- Only for the order of the build: the images and the archive are made of what these modules have built. -->
+    <dependency>
+      <groupId>dev.weir</groupId>
+      <artifactId>server</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>operator</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>operator</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>cluster</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>dist</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <includes>
+            <include>**/*IT.java</include>
+            <include>**/*E2E.java</include>
+          </includes>
+          <!-- Hashes of images and TLS handshakes are slow without the second compiler. -->
+          <argLine>${weir.jvm.args} -XX:TieredStopAtLevel=4 -Xmx2g</argLine>
+          <systemPropertyVariables>
+            <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+            <weir.root>${maven.multiModuleProjectDirectory}</weir.root>
+            <!-- The cluster is as large as the tests that run need it. -->
+            <weir.tests.excluded>${excludedGroups}</weir.tests.excluded>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,22 @@
+package dev.weir.e2e.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** The acceptance suite on the unpacked release archive. */
+class ArchiveAcceptanceIT extends AcceptanceSuite {
+  @Override
+  Target start(Path temporary) throws IOException {
+    return new ArchiveTarget(temporary);
+  }
+
+  @Test
+  @Order(300)
+  void shouldRefuseCommandsThatNeedTheSources() {
+    assertThatThrownBy(() -> cli("test")).hasMessageContaining("Clone the project");
+  }
+}

@@ -1,0 +1,94 @@
+package dev.weir.e2e.acceptance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.testing.TestingPorts;
+import dev.weir.e2e.cluster.process.Command;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Standalone mode from the unpacked archive, without Java or Node.js on the PATH. */
+final class ArchiveTarget implements Target {
+  /** All that the launcher needs of the system. */
+  private static final List<String> PROGRAMS = List.of("bash", "dirname", "readlink");
+
+  private static final int FLIGHT_PORT_OFFSET = 10;
+  private static final int LOG_LINES = 60;
+
+  private final int port = TestingPorts.findFreeForWeir();
+  private final Path home;
+  private final Command weir;
+
+  ArchiveTarget(Path folder) throws IOException {
+    Path programs = Files.createDirectory(folder.resolve("bin"));
+    for (String program : PROGRAMS) {
+      Files.createSymbolicLink(
+          programs.resolve(program),
+          Path.of(Command.of("bash", "-c", "type -P " + program).run("find " + program).strip()));
+    }
+    this.home = Files.createDirectory(folder.resolve("home"));
+    this.weir =
+        Command.of(UnpackedArchive.folder().resolve("weir").toString())
+            .in(folder)
+            .with("PATH", programs.toString())
+            .with("HOME", home.toString())
+            .with("JAVA_HOME", "/nowhere")
+            .with("WEIR_AOT", "off");
+    start();
+  }
+
+  private void start() {
+    weir.and("up", "--detach", "--port", String.valueOf(port)).run("start Weir");
+  }
+
+  @Override
+  public void apply(Path file) {
+    weir.and("apply", "-f", file.toString()).run("apply " + file.getFileName());
+  }
+
+  @Override
+  public JsonNode get(String kind, String name) throws IOException {
+    return new ObjectMapper()
+        .readTree(weir.and("get", kind, name, "-o", "json").run("get " + name));
+  }
+
+  @Override
+  public Command cli() {
+    return weir;
+  }
+
+  @Override
+  public URI web() {
+    return URI.create("http://127.0.0.1:" + port);
+  }
+
+  @Override
+  public URI catalog() {
+    return web();
+  }
+
+  @Override
+  public int flightPort() {
+    return port + FLIGHT_PORT_OFFSET;
+  }
+
+  @Override
+  public void restart() {
+    close();
+    start();
+  }
+
+  @Override
+  public String diagnostics() throws IOException {
+    List<String> lines = Files.readAllLines(home.resolve(".weir/logs/weir.log"));
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+  }
+
+  @Override
+  public void close() {
+    weir.and("down").run("stop Weir");
+  }
+}

@@ -1,0 +1,31 @@
+package dev.weir.e2e.acceptance;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Queries over JDBC that return one column of integers. */
+final class Jdbc {
+  private Jdbc() {}
+
+  /** In a local DuckDB, which checks the files that Weir has written. */
+  static List<Long> duckDb(String sql) throws SQLException {
+    return longs("jdbc:duckdb:", sql);
+  }
+
+  static List<Long> longs(String url, String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      List<Long> values = new ArrayList<>();
+      while (rows.next()) {
+        values.add(rows.getLong(1));
+      }
+      return values;
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package dev.weir.e2e.acceptance;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.weir.dist.WeirImages;
+import dev.weir.e2e.cluster.ClusterSpec;
+import dev.weir.e2e.cluster.TestCluster;
+import dev.weir.e2e.cluster.build.BuildCache;
+import dev.weir.e2e.cluster.build.ClusterBinaries;
+import dev.weir.e2e.cluster.build.Progress;
+import dev.weir.e2e.cluster.image.ContourImages;
+import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.local.LocalCluster;
+import dev.weir.e2e.cluster.local.LocalClusters;
+import dev.weir.e2e.cluster.local.Preconditions;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Nodes with real pods, and the operator by Helm: two nodes for the quickstart, three and an
+ * ingress for the long tests. One for all tests of a JVM, each with a namespace of its own; it ends
+ * with the JVM. Where there can be none, the test is skipped and says why.
+ */
+final class OperatedCluster {
+  private static final Path CLONE = Path.of(System.getProperty("weir.root"));
+
+  private static final boolean LONG_TESTS =
+      !System.getProperty("weir.tests.excluded", "").equals("long");
+
+  /** Another version of the data plane, which every node knows too. */
+  static final String NEXT =
+      WeirImages.SERVER.substring(0, WeirImages.SERVER.lastIndexOf(':')) + ":next";
+
+  private static OperatedCluster shared;
+
+  private final Progress progress = new Progress(System.out);
+  private final ClusterBinaries binaries =
+      new ClusterBinaries(BuildCache.ofUser(), CLONE.resolve("e2e/cluster/go"), progress);
+  private final TestCluster cluster;
+  private final KubernetesClient client;
+  private final NpmMirror npm;
+
+  private OperatedCluster(Path folder) throws IOException {
+    cluster =
+        up(
+            new LocalClusters(CLONE, progress),
+            new ClusterSpec(
+                "stack-" + ProcessHandle.current().pid(),
+                folder,
+                LONG_TESTS ? 3 : 2,
+                images(binaries)));
+    client = cluster.client();
+    Path packages = Files.createDirectories(cluster.kubeconfig().resolveSibling("npm"));
+    npm = new NpmMirror(packages, cluster.serve(packages));
+  }
+
+  /** What is left of one that did not start would be in the way of the next class. */
+  private static LocalCluster up(LocalClusters clusters, ClusterSpec spec) {
+    try {
+      return clusters.up(spec);
+    } catch (RuntimeException e) {
+      clusters.find(spec.name(), spec.parent()).ifPresent(LocalCluster::close);
+      throw e;
+    }
+  }
+
+  /** All that tests run: brought to the nodes once, and together. */
+  private static List<Image> images(ClusterBinaries binaries) {
+    List<Image> ours = new WeirImages(CLONE, binaries, LONG_TESTS).all();
+    if (!LONG_TESTS) {
+      return ours;
+    }
+    Image next =
+        ours.stream()
+            .filter(image -> image.reference().equals(WeirImages.SERVER))
+            .findFirst()
+            .orElseThrow()
+            .named(NEXT);
+    return Stream.of(ours, List.of(next), new ContourImages(binaries).all())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Started on first use. */
+  static synchronized OperatedCluster shared() {
+    if (shared == null) {
+      List<String> missing = Preconditions.missingForNodes();
+      assumeTrue(
+          missing.isEmpty(), () -> "NOT TESTED: no cluster on this machine; it lacks " + missing);
+      List<String> notBuilt = Preconditions.notBuiltForWeir();
+      assumeTrue(
+          LONG_TESTS || notBuilt.isEmpty(),
+          () -> "NOT TESTED: real pods need " + notBuilt + "; ./weir test --all builds them once");
+      try {
+        Path folder = Files.createDirectories(Path.of("target", "clusters").toAbsolutePath());
+        shared = new OperatedCluster(folder);
+        Runtime.getRuntime().addShutdownHook(new Thread(shared.cluster::close));
+        Installation.install(shared.cluster, shared.binaries, shared.client, shared.npm.address());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return shared;
+  }
+
+  TestCluster cluster() {
+    return cluster;
+  }
+
+  /** The registry that the operator knows; empty at first. */
+  NpmMirror npm() {
+    return npm;
+  }
+
+  /** With all rights; closed with the JVM. */
+  KubernetesClient client() {
+    return client;
+  }
+
+  /** The programs that belong to a cluster. */
+  ClusterBinaries binaries() {
+    return binaries;
+  }
+
+  /** The operator's pod. */
+  OperatorPod operator() {
+    return new OperatorPod(
+        client,
+        client
+            .pods()
+            .inNamespace(Installation.NAMESPACE)
+            .withLabel("app.kubernetes.io/name", "weir-operator")
+            .list()
+            .getItems()
+            .stream()
+            .filter(Readiness::isPodReady)
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(Trouble.of(client, Installation.NAMESPACE))));
+  }
+
+  /** Kills the operator, without a word to it, and waits until another is there. */
+  void killOperator() {
+    Pod killed = operator().pod();
+    client.pods().resource(killed).withGracePeriod(0).delete();
+    try {
+      client
+          .pods()
+          .inNamespace(Installation.NAMESPACE)
+          .withLabel("app.kubernetes.io/name", "weir-operator")
+          .informOnCondition(
+              pods ->
+                  pods.stream()
+                      .anyMatch(
+                          pod ->
+                              Readiness.isPodReady(pod)
+                                  && !pod.getMetadata()
+                                      .getUid()
+                                      .equals(killed.getMetadata().getUid())))
+          .orTimeout(2, TimeUnit.MINUTES)
+          .join();
+    } catch (CompletionException late) {
+      throw new AssertionError(Trouble.of(client, Installation.NAMESPACE), late);
+    }
+  }
+
+  /** Seconds since this was made. */
+  double seconds() {
+    return progress.seconds();
+  }
+
+  /** Says what the operator has used since then. */
+  void usage(String when, OperatorPod.Usage then) throws IOException {
+    OperatorPod.Usage now = operator().usage();
+    System.out.printf(
+        Locale.ROOT,
+        "FIGURE operator %s: %.1f %% of a core in %.0f s, %d MB%n",
+        when,
+        100.0 * (now.cpuNanos() - then.cpuNanos()) / (now.nanos() - then.nanos()),
+        (now.nanos() - then.nanos()) / 1e9,
+        now.memoryBytes() / 1_000_000);
+  }
+
+  /** Says how long something took that began at {@link #seconds()}. */
+  void figure(String what, double since) {
+    System.out.printf(Locale.ROOT, "FIGURE %s: %.1f s%n", what, seconds() - since);
+  }
+}

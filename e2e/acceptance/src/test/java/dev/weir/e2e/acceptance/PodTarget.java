@@ -1,0 +1,160 @@
+package dev.weir.e2e.acceptance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.e2e.cluster.process.Command;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Real pods, used with kubectl and the plugin of the unpacked archive, and reached by Services. */
+final class PodTarget implements Target {
+  static final String NAMESPACE = "default";
+
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(10);
+
+  private final OperatedCluster cluster = OperatedCluster.shared();
+  private final Stack stack = new Stack(cluster, NAMESPACE, WAREHOUSE);
+  private final Set<Path> applied = new LinkedHashSet<>();
+  private final Map<String, Integer> forwarded = new ConcurrentHashMap<>();
+  private final Command kubectl;
+
+  PodTarget(Path folder) throws IOException {
+    Path program = cluster.binaries().kubectl();
+    this.kubectl =
+        Command.of(program.toString())
+            .in(folder)
+            .within(READY_TIMEOUT.plusMinutes(1))
+            .with(
+                "PATH",
+                program.getParent() + ":" + UnpackedArchive.folder() + ":" + System.getenv("PATH"))
+            .with("KUBECONFIG", cluster.cluster().kubeconfig().toString());
+  }
+
+  Command kubectl() {
+    return kubectl;
+  }
+
+  Stack stack() {
+    return stack;
+  }
+
+  @Override
+  public void apply(Path file) {
+    applied.add(file);
+    kubectl.and("apply", "-f", file.toString()).run("apply " + file.getFileName());
+    kubectl
+        .and(
+            "wait",
+            "-f",
+            file.toString(),
+            "--for=condition=Ready",
+            "--timeout=" + READY_TIMEOUT.toSeconds() + "s")
+        .run("wait for " + file.getFileName());
+  }
+
+  @Override
+  public JsonNode get(String kind, String name) throws IOException {
+    return new ObjectMapper()
+        .readTree(kubectl.and("get", kind, name, "-o", "json").run("get " + name));
+  }
+
+  @Override
+  public Command cli() {
+    return kubectl.and("weir");
+  }
+
+  @Override
+  public URI web() {
+    return URI.create("http://127.0.0.1:" + forward("web", PodEnvironment.HTTP_PORT));
+  }
+
+  @Override
+  public URI catalog() {
+    return URI.create("http://127.0.0.1:" + forward("meta", PodEnvironment.HTTP_PORT));
+  }
+
+  @Override
+  public int flightPort() {
+    return forward("gateway", PodEnvironment.FLIGHT_PORT);
+  }
+
+  /** To the Service's address, which outlives the pods. */
+  private int forward(String component, int port) {
+    String address =
+        cluster
+            .client()
+            .services()
+            .inNamespace(NAMESPACE)
+            .withName(WAREHOUSE + "-" + component)
+            .require()
+            .getSpec()
+            .getClusterIP();
+    return forwarded.computeIfAbsent(
+        address + ":" + port, key -> cluster.cluster().forward(address, port));
+  }
+
+  @Override
+  public void restart() {
+    replace("gateway");
+    replace("database");
+    // A web pod is unready while the database is down.
+    stack.awaitPods("web", 1);
+  }
+
+  /** Deletes the pods of a component and waits until their replacements are ready. */
+  void replace(String component, String... options) {
+    int pods = pods(component).size();
+    Set<String> before =
+        pods(component).stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+    kubectl
+        .and("delete", "pod", "--wait=false", "-l", "app.kubernetes.io/component=" + component)
+        .and(options)
+        .run("delete the " + component + " pods");
+    stack.await(
+        now ->
+            now.size() == pods
+                && now.stream()
+                    .allMatch(
+                        pod ->
+                            Readiness.isPodReady(pod)
+                                && !before.contains(pod.getMetadata().getUid())),
+        component);
+  }
+
+  List<Pod> pods(String component) {
+    return cluster
+        .client()
+        .pods()
+        .inNamespace(NAMESPACE)
+        .withLabel("app.kubernetes.io/component", component)
+        .list()
+        .getItems();
+  }
+
+  @Override
+  public String diagnostics() {
+    return Trouble.of(cluster.client(), NAMESPACE);
+  }
+
+  /** The content first: its finalizers need the Warehouse. */
+  @Override
+  public void close() {
+    for (Path file : List.copyOf(applied).reversed()) {
+      kubectl
+          .and("delete", "--ignore-not-found", "-f", file.toString())
+          .run("delete " + file.getFileName());
+    }
+    stack.awaitNoPods();
+  }
+}

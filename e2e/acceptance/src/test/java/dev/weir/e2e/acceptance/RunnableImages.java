@@ -1,0 +1,41 @@
+package dev.weir.e2e.acceptance;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.weir.dist.UnpackedImage;
+import dev.weir.dist.WeirImages;
+import dev.weir.e2e.cluster.build.BuildCache;
+import dev.weir.e2e.cluster.build.ClusterBinaries;
+import dev.weir.e2e.cluster.build.Progress;
+import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.local.Preconditions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/** Weir's images as folders from which they can be run without a cluster. */
+final class RunnableImages {
+  private static final Path CLONE = Path.of(System.getProperty("weir.root"));
+
+  private RunnableImages() {}
+
+  /** What is built for them; where no image can be run, the test is skipped and says why. */
+  static ClusterBinaries binaries() {
+    List<String> missing = Preconditions.missingForNodes();
+    assumeTrue(
+        missing.isEmpty(), () -> "NOT TESTED: no image can be run here; what lacks: " + missing);
+    return new ClusterBinaries(
+        BuildCache.ofUser(), CLONE.resolve("e2e/cluster/go"), new Progress(System.out));
+  }
+
+  /** One of them, which the caller deletes. */
+  static UnpackedImage unpack(ClusterBinaries binaries, Function<WeirImages, Image> which)
+      throws IOException {
+    // Not in /tmp: the image is larger than what some machines have there.
+    Path root =
+        Files.createTempDirectory(Files.createDirectories(binaries.cache().folder()), "unpacked");
+    return UnpackedImage.into(root, which.apply(new WeirImages(CLONE, binaries)));
+  }
+}

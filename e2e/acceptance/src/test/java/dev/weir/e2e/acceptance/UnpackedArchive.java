@@ -1,0 +1,43 @@
+package dev.weir.e2e.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.dist.LaptopArchive;
+import dev.weir.e2e.cluster.build.BuildCache;
+import dev.weir.e2e.cluster.process.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The release archive of this build, unpacked as the README describes. Built once for each JVM. */
+final class UnpackedArchive {
+  private static final Path CLONE = Path.of(System.getProperty("weir.root"));
+  private static final Pattern UNPACK = Pattern.compile("```sh archive\n(.*?)```", Pattern.DOTALL);
+
+  private static Path folder;
+
+  private UnpackedArchive() {}
+
+  /** The folder with the launchers {@code weir} and {@code kubectl-weir}. */
+  static synchronized Path folder() throws IOException {
+    if (folder == null) {
+      Path parent = Path.of("target", "unpacked archive").toAbsolutePath();
+      Command.of("rm", "-rf", parent.toString()).run("delete the previous archive");
+      Path archive = new LaptopArchive(CLONE, BuildCache.ofUser()).write(parent);
+      Matcher readme = UNPACK.matcher(Files.readString(CLONE.resolve("README.md")));
+      assertThat(readme.find()).as("the README's block for the archive").isTrue();
+      Path unpacked =
+          Path.of(
+              Command.of("bash", "-e", "-c", readme.group(1) + "pwd")
+                  .in(parent)
+                  .run("unpack the archive")
+                  .strip());
+      assertThat(unpacked).hasFileName(archive.getFileName().toString().replace(".tar.gz", ""));
+      Files.delete(archive);
+      folder = unpacked;
+    }
+    return folder;
+  }
+}

@@ -1,0 +1,138 @@
+package dev.weir.e2e.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.testing.TestingApi;
+import dev.weir.e2e.standalone.RunningWeir.Outcome;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code ./weir backup} and {@code ./weir restore} of the flights example, as a person uses them.
+ */
+@OnFlights
+class BackupIT {
+  @TempDir Path temp;
+
+  @Test
+  void shouldShowTheDashboardWithTheSameNumbersInAnotherFolder(RunningWeir weir) throws Exception {
+    String place = temp.resolve("backups").toString();
+    Path folder = temp.resolve("restored");
+
+    // Given a backup of a Weir that runs, and another after a change
+    Outcome first = weir.succeed("backup", place);
+    assertThat(first.out()).startsWith("Backup 2");
+    weir.api().succeed("CREATE TABLE later (id BIGINT PRIMARY KEY)");
+    weir.api().succeed("INSERT INTO later VALUES (7)");
+    long bytes = bytesBelow(temp);
+    Outcome second = weir.succeed("backup", place);
+    weir.api().succeed("DROP TABLE later");
+    assertThat(bytesBelow(temp) - bytes)
+        .as("flights are not copied again: %s", second.out())
+        .isLessThan(bytes / 2);
+    assertThat(weir.succeed("backup", "--check", place).out()).containsPattern("(?s)whole.*whole");
+    assertReadableByOwnerOnly(temp.resolve("backups"));
+
+    // When the first one is removed and the second one restored
+    List<String> ids = weir.succeed("backup", "--list", place).out().lines().toList();
+    assertThat(ids).hasSize(2);
+    weir.succeed("backup", "--delete", ids.getFirst().split(" ", 2)[0], place);
+    try (RunningWeir restored = new RunningWeir(folder)) {
+      restored.succeed("restore", place);
+      restored.up();
+
+      // Then everything is there, for the same users
+      assertThat(restored.token()).isEqualTo(weir.token());
+      assertThat(numbers(restored.api())).isEqualTo(numbers(weir.api())).hasSizeGreaterThan(5);
+      assertThat(restored.api().rows("SELECT id FROM later").toString()).isEqualTo("[[7]]");
+      assertThat(restored.succeed("get", "all").out()).contains("Table", "Dashboard", "Ready");
+      restored.api().succeed("INSERT INTO later VALUES (8)");
+
+      // And a folder that has something in it is left alone
+      Outcome refused = restored.run("restore", place);
+      assertThat(refused.exitCode()).isEqualTo(1);
+      assertThat(refused.err()).contains("DATA_FOLDER_UNUSABLE", "is not empty");
+    }
+  }
+
+  /** The rows of every chart; sums of fractions differ in their last digits from run to run. */
+  private static Map<String, String> numbers(TestingApi api) {
+    String slug = TestingApi.json(api.get("/api/v1/dashboards")).get(0).path("slug").asText();
+    String dashboard = "/api/v1/dashboards/" + slug;
+    Map<String, String> numbers = new TreeMap<>();
+    for (JsonNode chart :
+        TestingApi.json(api.get(dashboard)).path("resource").path("spec").path("charts")) {
+      String name = chart.path("name").asText();
+      JsonNode data = TestingApi.json(api.post(dashboard + "/charts/" + name + "/data", "{}"));
+      assertThat(data.path("rows")).as(name).isNotEmpty();
+      numbers.put(name, data.path("rows").toString().replaceAll("(\\.\\d{6})\\d+", "$1"));
+    }
+    return numbers;
+  }
+
+  @Test
+  void shouldRefuseADamagedBackupAndLeaveNothing(RunningWeir weir) throws Exception {
+    Path place = temp.resolve("backups");
+    weir.succeed("backup", place.toString());
+    Path file = someDataFile(place);
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file, bytes);
+
+    try (RunningWeir restored = new RunningWeir(temp.resolve("restored"))) {
+      Outcome refused = restored.run("restore", place.toString());
+
+      assertThat(refused.exitCode()).isEqualTo(1);
+      assertThat(refused.err())
+          .contains("CORRUPT_DATA_FILE", "The backup is damaged: objects/warehouse/");
+      assertThat(restored.data()).doesNotExist();
+      Outcome check = weir.run("backup", "--check", place.toString());
+      assertThat(check.exitCode()).isEqualTo(1);
+      assertThat(check.out()).contains("damaged", ".parquet");
+    }
+  }
+
+  private static Path someDataFile(Path place) throws IOException {
+    try (Stream<Path> files = Files.walk(place.resolve("files/objects"))) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && file.toString().contains(".parquet"))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  private static long bytesBelow(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(Files::isRegularFile).mapToLong(BackupIT::size).sum();
+    }
+  }
+
+  private static long size(Path file) {
+    try {
+      return Files.size(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void assertReadableByOwnerOnly(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.naturalOrder()).toList()) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+            .as(file.toString())
+            .endsWith("------");
+      }
+    }
+  }
+}

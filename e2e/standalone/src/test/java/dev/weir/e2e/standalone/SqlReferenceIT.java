@@ -1,0 +1,67 @@
+package dev.weir.e2e.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.e2e.standalone.RunningWeir.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code ./weir sql} against a real process: every statement of the SQL reference, and scripts. */
+@OnFlights
+class SqlReferenceIT {
+  private static final Pattern BLOCK = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
+
+  @TempDir static Path temp;
+
+  @Test
+  void shouldRunTheReferenceAsItIsWritten(RunningWeir weir) throws Exception {
+    Path page = RunningWeir.repositoryRoot().resolve("docs/reference/sql.md");
+    String statements =
+        BLOCK
+            .matcher(Files.readString(page))
+            .results()
+            .map(MatchResult::group)
+            .map(block -> block.replace("```sql", "").replace("```", ";"))
+            .collect(Collectors.joining());
+
+    Outcome outcome = weir.succeed("sql", "-f", script(statements), "--format", "json");
+
+    assertThat(outcome.out()).hasSizeGreaterThan(1_000);
+  }
+
+  @Test
+  void shouldPrintEveryResultOfAScript(RunningWeir weir) throws Exception {
+    String script = script("-- two;\nSELECT 1 AS a, 'x;y' AS b;\nSELECT 2 AS c; -- done");
+
+    assertThat(weir.succeed("sql", "-f", script, "--format", "csv").out())
+        .isEqualTo("a,b\n1,x;y\n\nc\n2\n");
+    assertThat(weir.succeed("sql", "-f", script, "--format", "json").out())
+        .isEqualTo("{\"a\":1,\"b\":\"x;y\"}\n{\"c\":2}\n");
+    assertThat(weir.succeed("sql", "--format", "csv", "--two\nSELECT 1 AS a; SELECT 2 AS a").out())
+        .isEqualTo("a\n1\n\na\n2\n");
+  }
+
+  @Test
+  void shouldStopAtTheFirstStatementThatFails(RunningWeir weir) throws Exception {
+    String script = script("SELECT 1;\n\n-- wrong\nSELECT 2,\n  nothing;\nCREATE SCHEMA never");
+
+    Outcome outcome = weir.run("sql", "-f", script, "--format", "csv");
+
+    assertThat(outcome.exitCode()).isEqualTo(1);
+    assertThat(outcome.out()).isEqualTo("1\n1\n");
+    assertThat(outcome.err())
+        .contains("  5 |   nothing;\n        ^^^^^^^\n")
+        .contains("Statement 2 of 3, at line 4 of " + script + ", failed.");
+    assertThat(weir.succeed("sql", "SHOW SCHEMAS").out()).doesNotContain("never");
+  }
+
+  private static String script(String statements) throws IOException {
+    return Files.writeString(Files.createTempFile(temp, "script", ".sql"), statements).toString();
+  }
+}

@@ -1,0 +1,185 @@
+package dev.weir.e2e.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.testing.TestingApi;
+import dev.weir.datadir.DataFolder;
+import dev.weir.e2e.standalone.RunningWeir.Outcome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Table in a real process: loaded from its store, and changed afterwards. */
+@OnFlights
+class TableResourceIT {
+  @TempDir Path folder;
+
+  /** A Table that failed would make the next {@code ./weir apply} of another test fail. */
+  @AfterEach
+  void forget(RunningWeir weir) {
+    weir.succeed("delete", "table", "parts");
+    weir.api().succeed("DROP TABLE parts");
+  }
+
+  @Test
+  void shouldLoadAnObjectOfTheStoreAndNoOther(RunningWeir weir) throws Exception {
+    // Given
+    byte[] people = "Ada;London\nGrace;New York\n".getBytes(StandardCharsets.UTF_8);
+    Path incoming =
+        Files.createDirectories(DataFolder.at(weir.data()).objects().resolve("incoming"));
+    Files.write(incoming.resolve("people.csv"), people);
+    String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(people));
+    String fields =
+        """
+          columns:
+            - { name: id, type: BIGINT }
+            - { name: town, type: VARCHAR }
+            - { name: name, type: VARCHAR }
+          primaryKey: [id]
+          load:
+            - source: bucket:incoming/people.csv
+              columns: [name, town]
+              rowNumberColumn: id
+              options: { header: "false", delimiter: ";" }
+              sha256: %s
+        """;
+
+    // When it is another one than the Table means
+    Path file = writeTable(fields.formatted("0".repeat(64)));
+    Outcome refused = weir.run("apply", "-f", file.toString());
+
+    // Then
+    assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(1);
+    assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
+        .contains("LoadFailed", "its SHA-256 is " + sum);
+
+    // When it is the one
+    writeTable(fields.formatted(sum));
+    weir.succeed("apply", "-f", file.toString());
+
+    // Then
+    assertThat(weir.api().rows("SELECT * FROM parts ORDER BY id").toString())
+        .isEqualTo("[[1,\"London\",\"Ada\"],[2,\"New York\",\"Grace\"]]");
+  }
+
+  @Test
+  void shouldShowTheWarningsOfALoadInTheStatus(RunningWeir weir) throws Exception {
+    // Given
+    Files.writeString(folder.resolve("prices.csv"), "id,price\n1,2.125\n");
+    Path file =
+        writeTable(
+            """
+              columns:
+                - { name: id, type: BIGINT }
+                - { name: price, type: "DECIMAL(6,2)" }
+              primaryKey: [id]
+              load:
+                - source: prices.csv
+            """);
+
+    // When
+    Outcome applied = weir.succeed("apply", "-f", file.toString());
+
+    // Then
+    String warning = "prices.csv: line 2, column price: '2.125' is rounded";
+    assertThat(applied.out()).contains(warning);
+    assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
+        .contains("warnings:", "2.125");
+  }
+
+  private static JsonNode catalog(RunningWeir weir) {
+    return TestingApi.json(weir.api().get("/api/v1/catalog/default/parts"));
+  }
+
+  @Test
+  void shouldSetWhatMayChangeAndRefuseWhatMayNot(RunningWeir weir) throws Exception {
+    // Given
+    String fields =
+        """
+          columns:
+            - { name: id, type: BIGINT }
+            - { name: n, type: BIGINT, doc: old }
+          primaryKey: [id]
+        """;
+    Path file = writeTable(fields);
+    weir.succeed("apply", "-f", file.toString());
+    weir.api().succeed("INSERT INTO parts VALUES (1, 10)");
+    assertThat(catalog(weir).at("/properties/weir.row-group-rows").asText()).isEqualTo("122880");
+
+    // When what may change changes
+    writeTable(
+        fields.replace("doc: old", "doc: new")
+            + """
+              description: Parts of it.
+              targetFileSizeBytes: 20000000
+              rowGroupRows: 4096
+              retention: { snapshotDays: 2, snapshotsMin: 3 }
+            """);
+    weir.succeed("apply", "-f", file.toString());
+
+    // Then the table has it, and applying it again changes nothing
+    JsonNode changed = catalog(weir);
+    JsonNode properties = changed.path("properties");
+    assertThat(properties.path("write.target-file-size-bytes").asText()).isEqualTo("20000000");
+    assertThat(properties.path("weir.row-group-rows").asText()).isEqualTo("4096");
+    assertThat(properties.path("history.expire.max-snapshot-age-ms").asText())
+        .isEqualTo("172800000");
+    assertThat(properties.path("history.expire.min-snapshots-to-keep").asText()).isEqualTo("3");
+    assertThat(changed.path("doc").asText()).isEqualTo("Parts of it.");
+    assertThat(changed.at("/columns/1/doc").asText()).isEqualTo("new");
+    assertThat(changed.path("rows").asLong()).isEqualTo(1);
+    // And people may only describe what the resource does not
+    assertThat(changed.path("docManaged").asBoolean()).isTrue();
+    assertThat(changed.path("columns").findValuesAsText("docManaged"))
+        .containsExactly("false", "true");
+    weir.succeed("apply", "-f", file.toString());
+    assertThat(catalog(weir).path("updatedEpochMillis"))
+        .isEqualTo(changed.path("updatedEpochMillis"));
+
+    // When what may not change changes
+    for (String wrong :
+        new String[] {
+          fields.replace("primaryKey: [id]", "primaryKey: [n]"),
+          fields.replace("n, type: BIGINT", "n, type: DATE"),
+          fields.replace("    - { name: n, type: BIGINT, doc: old }\n", ""),
+          fields + "  tableName: others\n"
+        }) {
+      writeTable(wrong);
+      Outcome refused = weir.run("apply", "-f", file.toString());
+
+      // Then it says so, with a code, and the table stays
+      assertThat(refused.exitCode()).as(wrong + refused).isEqualTo(1);
+      assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
+          .as(wrong)
+          .contains("IncompatibleChange");
+      assertThat(catalog(weir).path("updatedEpochMillis"))
+          .isEqualTo(changed.path("updatedEpochMillis"));
+    }
+    assertThat(weir.api().rows("SHOW TABLES").toString())
+        .contains("parts")
+        .doesNotContain("others");
+  }
+
+  private Path writeTable(String fields) throws IOException {
+    return Files.writeString(
+        folder.resolve("table.yaml"),
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Table
+        metadata:
+          name: parts
+          namespace: default
+        spec:
+          warehouseRef:
+            name: local
+        """
+            + fields);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.weir.engine.analyzer.command;
+
+import dev.weir.sql.Token;
+import java.time.Duration;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/** Parses {@code VACUUM {TABLE name | WAREHOUSE} [RETAIN n HOURS [FORCE]] [DRY RUN]}. */
+final class VacuumParser {
+  /** The default of Iceberg's own remove_orphan_files. */
+  private static final Duration RETENTION_DEFAULT = Duration.ofHours(72);
+
+  /** Twice the 24 hours for which a background write may run before it commits its files. */
+  private static final Duration RETENTION_SAFE_MIN = Duration.ofHours(48);
+
+  private VacuumParser() {}
+
+  /** Whether the statement is Weir's VACUUM rather than DuckDB's. */
+  static boolean isNext(TokenReader reader) {
+    return reader.peek().isWord("VACUUM")
+        && (reader.peek(1).isWord("TABLE") || reader.peek(1).isWord("WAREHOUSE"));
+  }
+
+  static Command vacuum(TokenReader reader) {
+    reader.expect("VACUUM");
+    TableIdentifier table = null;
+    if (!reader.accept("WAREHOUSE")) {
+      reader.expect("TABLE");
+      table = reader.tableName("the name of the table");
+    }
+    Duration retention = reader.accept("RETAIN") ? retention(reader) : RETENTION_DEFAULT;
+    return new TableCommand.Vacuum(table, retention, reader.accept("DRY", "RUN"));
+  }
+
+  private static Duration retention(TokenReader reader) {
+    Token hours = reader.peek();
+    if (hours.kind() != Token.Kind.NUMBER || !hours.value().matches("[0-9]{1,6}")) {
+      throw reader.unexpected("a whole number of hours");
+    }
+    reader.next();
+    reader.expect("HOURS");
+    Duration retention = Duration.ofHours(Long.parseLong(hours.value()));
+    if (!reader.accept("FORCE") && retention.compareTo(RETENTION_SAFE_MIN) < 0) {
+      throw CommandParser.notSupported(
+          reader,
+          hours,
+          "a retention below "
+              + RETENTION_SAFE_MIN.toHours()
+              + " hours can delete files that a running write is about to commit",
+          "Add FORCE after HOURS only if no write is running, in Weir or in any other engine.");
+    }
+    return retention;
+  }
+}

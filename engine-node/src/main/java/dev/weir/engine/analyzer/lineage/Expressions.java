@@ -1,0 +1,116 @@
+package dev.weir.engine.analyzer.lineage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.SourceColumn;
+import dev.weir.engine.analyzer.parse.SyntaxTree;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Which columns the value of an expression is made of. Without recursion, because they are deep.
+ */
+final class Expressions {
+  private final BiFunction<JsonNode, Scope, List<Column>> queries;
+
+  /**
+   * @param queries the columns of a query inside of an expression
+   */
+  Expressions(BiFunction<JsonNode, Scope, List<Column>> queries) {
+    this.queries = queries;
+  }
+
+  /**
+   * A node, and the names around it that are parameters of lambda functions.
+   *
+   * @param parameters in lower case
+   */
+  private record Visit(JsonNode node, Set<String> parameters) {}
+
+  /**
+   * @throws UncertainException when it is not known of which
+   */
+  Value read(JsonNode expression, Scope scope) {
+    if (SyntaxTree.text(expression, "type").equals("COLUMN_REF")) {
+      return scope.find(SyntaxTree.texts(expression, "column_names"));
+    }
+    Set<SourceColumn> columns = new LinkedHashSet<>();
+    Deque<Visit> open = new ArrayDeque<>();
+    open.push(new Visit(expression, Set.of()));
+    while (!open.isEmpty()) {
+      Visit visit = open.pop();
+      JsonNode node = visit.node();
+      switch (SyntaxTree.text(node, "type")) {
+        case "COLUMN_REF" -> {
+          List<String> path = SyntaxTree.texts(node, "column_names");
+          if (!visit.parameters().contains(path.getFirst().toLowerCase(Locale.ROOT))) {
+            columns.addAll(scope.find(path).columns());
+          }
+        }
+        case "STAR", "POSITIONAL_REFERENCE" -> throw new UncertainException();
+        case "LAMBDA" -> open.push(body(node, visit.parameters(), scope));
+        case "SUBQUERY" -> {
+          open.push(new Visit(node.path("child"), visit.parameters()));
+          if (!SyntaxTree.text(node, "subquery_type").endsWith("EXISTS")) {
+            queries
+                .apply(node.path("subquery").path("node"), scope)
+                .forEach(column -> columns.addAll(column.value().columns()));
+          }
+        }
+        default -> {
+          for (JsonNode child : node) {
+            if (child.isContainerNode()) {
+              open.push(new Visit(child, visit.parameters()));
+            }
+          }
+        }
+      }
+    }
+    return new Value(columns, fields(expression, scope));
+  }
+
+  /** The body of a lambda function with what it calls its parameters. */
+  private static Visit body(JsonNode lambda, Set<String> outer, Scope scope) {
+    Set<String> parameters = new HashSet<>();
+    Deque<JsonNode> open = new ArrayDeque<>(List.of(lambda.path("lhs")));
+    while (!open.isEmpty()) {
+      JsonNode node = open.pop();
+      parameters.addAll(lower(SyntaxTree.texts(node, "column_names")));
+      node.forEach(open::push);
+    }
+    if (SyntaxTree.text(lambda, "syntax_type").equals("SINGLE_ARROW")
+        && scope.columns().stream()
+            .anyMatch(column -> parameters.stream().anyMatch(column::isCalled))) {
+      // x -> … may also ask the JSON in the column x.
+      throw new UncertainException();
+    }
+    parameters.addAll(outer);
+    return new Visit(lambda.path("expr"), parameters);
+  }
+
+  private Map<String, Value> fields(JsonNode expression, Scope scope) {
+    if (!SyntaxTree.text(expression, "function_name").equals("struct_pack")) {
+      return Map.of();
+    }
+    Map<String, Value> fields = new HashMap<>();
+    for (JsonNode argument : expression.path("arguments")) {
+      fields.put(
+          SyntaxTree.text(argument, "name").toLowerCase(Locale.ROOT),
+          read(argument.path("expression"), scope));
+    }
+    return fields;
+  }
+
+  static Set<String> lower(Collection<String> names) {
+    return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+  }
+}

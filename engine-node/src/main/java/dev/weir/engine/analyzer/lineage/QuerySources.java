@@ -1,0 +1,123 @@
+package dev.weir.engine.analyzer.lineage;
+
+import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.SourceColumn;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a query takes its answer from. Immutable.
+ *
+ * @param relations tables and views that it names, as the catalog spells them
+ * @param columns for each column of its answer those that its values come from; null when the text
+ *     does not tell it for certain
+ * @param views what the views behind it are made of
+ */
+public record QuerySources(
+    List<String> relations, @Nullable List<Set<SourceColumn>> columns, List<Derivation> views) {
+
+  /** What a statement reads that was resolved. */
+  public static QuerySources of(
+      ParsedStatement statement, String defaultNamespace, Resolution resolution) {
+    return of(
+        statement,
+        defaultNamespace,
+        resolution,
+        resolution.general(),
+        resolution.views().stream().map(view -> ofView(view, resolution)).toList());
+  }
+
+  /** Tables and views that a statement reads, also behind views. */
+  static List<String> names(Resolution resolution) {
+    return names(resolution.relations().values().stream());
+  }
+
+  private static List<String> names(Stream<? extends @Nullable ResolvedRelation> relations) {
+    return relations
+        .filter(relation -> relation != null && !(relation instanceof ResolvedSchemaView))
+        .map(relation -> relation.name().toString())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** What the query of a view reads, for the catalog as a statement has found it. */
+  static Derivation ofView(ResolvedView view, Resolution resolution) {
+    return of(
+            view.definition().statement(),
+            view.definition().defaultNamespace(),
+            resolution,
+            view.pin(),
+            List.of())
+        .derive(view.name().toString(), true, view.columns());
+  }
+
+  private static QuerySources of(
+      ParsedStatement statement,
+      String defaultNamespace,
+      Resolution resolution,
+      Pin pin,
+      List<Derivation> views) {
+    if (statement.tables().isEmpty()) {
+      return new QuerySources(List.of(), List.of(), List.of());
+    }
+    Function<TableReference, @Nullable ResolvedRelation> relations =
+        table -> resolution.relations().get(resolution.key(table, defaultNamespace, pin));
+    return new QuerySources(
+        names(statement.tables().values().stream().map(relations)),
+        ColumnSources.of(statement, relations),
+        views);
+  }
+
+  /**
+   * What becomes of a table into which the answer is written.
+   *
+   * @param target its full name
+   * @param replaced whether it had no rows before, or loses them; one that is read for its own new
+   *     rows is still made of what it was made of
+   * @param targetColumns for each column of the answer the one that gets its values; null: none
+   */
+  public Derivation derive(
+      String target, boolean replaced, List<? extends @Nullable String> targetColumns) {
+    List<String> others = relations.stream().filter(name -> !name.equals(target)).toList();
+    return new Derivation(
+        target,
+        replaced && !relations.contains(target),
+        null,
+        others,
+        others.isEmpty() ? Map.of() : map(target, targetColumns));
+  }
+
+  private @Nullable Map<String, List<SourceColumn>> map(
+      String target, List<? extends @Nullable String> targetColumns) {
+    Map<String, List<SourceColumn>> map = new LinkedHashMap<>();
+    if (targetColumns.stream().allMatch(Objects::isNull)) {
+      return map;
+    }
+    if (columns == null || columns.size() != targetColumns.size()) {
+      return null;
+    }
+    for (int i = 0; i < columns.size(); i++) {
+      String column = targetColumns.get(i);
+      List<SourceColumn> sources =
+          columns.get(i).stream().filter(source -> !source.table().equals(target)).toList();
+      if (column != null && !sources.isEmpty()) {
+        map.put(column, sources);
+      }
+    }
+    return map;
+  }
+}

@@ -1,0 +1,94 @@
+package dev.weir.engine.analyzer.lineage;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.TableUse;
+import dev.weir.contracts.query.TableUseLog;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The last uses of tables by the statements of this process, until somebody has added them up. It
+ * never keeps a statement waiting: what nobody asks for in time is forgotten. Thread-safe.
+ */
+public final class UseLog {
+  /** Uses that are remembered. */
+  static final int USES_MAX = 10_000;
+
+  private static final long VIEWS_MAX = 10_000;
+
+  private final String id = UUID.randomUUID().toString();
+  private final Deque<TableUse> uses = new ArrayDeque<>();
+  private long last;
+
+  /** Views by the place of their definitions, which never change there. */
+  private final Cache<String, Boolean> knownViews =
+      Caffeine.newBuilder().maximumSize(VIEWS_MAX).build();
+
+  /** Keeps what a statement did that has ended well. */
+  public void add(Caller caller, QueryStatus status, StatementUse use) {
+    Resolution read = use.takeRead();
+    List<Derivation> made = use.made();
+    if (status.state() != QueryState.SUCCEEDED
+        || status.origin().kind() == Origin.Kind.SYSTEM
+        || (read == null ? made.isEmpty() : read.relations().isEmpty())) {
+      return;
+    }
+    List<Derivation> views = read == null ? use.views() : newViews(read);
+    Set<String> reads = new TreeSet<>();
+    if (read != null) {
+      reads.addAll(QuerySources.names(read));
+    }
+    Stream.concat(made.stream(), views.stream()).forEach(each -> reads.addAll(each.sources()));
+    String sql = status.sql().substring(0, Math.min(status.sql().length(), TableUse.SQL_MAX));
+    long now = System.currentTimeMillis();
+    synchronized (this) {
+      uses.addLast(
+          new TableUse(
+              ++last,
+              caller.tenant(),
+              caller.id(),
+              status.origin(),
+              sql,
+              now,
+              List.copyOf(reads),
+              made,
+              views));
+      if (uses.size() > USES_MAX) {
+        uses.removeFirst();
+      }
+    }
+  }
+
+  /** Of the views behind a query those that this log has not told of: they may be older. */
+  private List<Derivation> newViews(Resolution read) {
+    return read.views().stream()
+        .filter(
+            view ->
+                knownViews.asMap().putIfAbsent(view.definition().metadataLocation(), true) == null)
+        .map(view -> QuerySources.ofView(view, read))
+        .toList();
+  }
+
+  /**
+   * What has come since.
+   *
+   * @param known by id of a log, the number of the last use that is known
+   */
+  public synchronized TableUseLog after(Map<String, Long> known) {
+    long number = known.getOrDefault(id, 0L);
+    return new TableUseLog(id, uses.stream().filter(use -> use.number() > number).toList());
+  }
+}

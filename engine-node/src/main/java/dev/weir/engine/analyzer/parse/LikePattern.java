@@ -1,0 +1,37 @@
+package dev.weir.engine.analyzer.parse;
+
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Patterns for names: {@code %} is any text, {@code _} any character, {@code \} escapes. */
+public final class LikePattern {
+  private LikePattern() {}
+
+  /** As the metadata calls of clients compare: upper case differs from lower case. */
+  public static Predicate<String> of(String pattern) {
+    return compile(pattern, Pattern.DOTALL);
+  }
+
+  /** As SQL compares names: without regard to case. */
+  public static Predicate<String> ofName(String pattern) {
+    return compile(pattern, Pattern.DOTALL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+  }
+
+  private static Predicate<String> compile(String pattern, int flags) {
+    StringBuilder regex = new StringBuilder();
+    for (int i = 0; i < pattern.length(); i++) {
+      char c = pattern.charAt(i);
+      if (c == '%') {
+        regex.append(".*");
+      } else if (c == '_') {
+        regex.append('.');
+      } else {
+        if (c == '\\' && i + 1 < pattern.length()) {
+          i++;
+        }
+        regex.append(Pattern.quote(String.valueOf(pattern.charAt(i))));
+      }
+    }
+    return Pattern.compile(regex.toString(), flags).asMatchPredicate();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.weir.engine.analyzer.parse;
+
+import java.util.Locale;
+import org.apache.commons.text.similarity.LevenshteinDistance;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what a person may have meant: the smallest edit distance (Levenshtein 1966). */
+public final class Similarity {
+  /** Of a shorter name another letter makes another name, and no slip. */
+  private static final int LENGTH_MIN = 3;
+
+  private static final int FAR = 1_000;
+
+  private Similarity() {}
+
+  /**
+   * The nearest of {@code known}, or null when none is near. Ties go to the first in order. Names
+   * with as many dots are compared part by part.
+   */
+  public static @Nullable String nearest(String name, Iterable<String> known) {
+    String best = null;
+    int bestDistance = FAR;
+    String[] parts = name.toLowerCase(Locale.ROOT).split("\\.", -1);
+    for (String candidate : known) {
+      String[] others = candidate.toLowerCase(Locale.ROOT).split("\\.", -1);
+      int distance = parts.length == others.length ? distance(parts, others) : FAR;
+      if (distance < bestDistance
+          || (distance == bestDistance && best != null && candidate.compareTo(best) < 0)) {
+        best = candidate;
+        bestDistance = distance;
+      }
+    }
+    return best;
+  }
+
+  private static int distance(String[] parts, String[] others) {
+    int sum = 0;
+    for (int i = 0; i < parts.length; i++) {
+      int limit = parts[i].length() < LENGTH_MIN ? 0 : Math.max(1, parts[i].length() / 3);
+      int distance = new LevenshteinDistance(limit).apply(parts[i], others[i]);
+      if (distance < 0) {
+        return FAR;
+      }
+      sum += distance;
+    }
+    return sum;
+  }
+}

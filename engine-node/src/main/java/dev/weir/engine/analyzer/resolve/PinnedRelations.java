@@ -1,0 +1,90 @@
+package dev.weir.engine.analyzer.resolve;
+
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.meta.v1.ResolveResponse;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one query's names were found to mean, for somebody who runs it later or elsewhere: whatever
+ * was committed since, it reads what was pinned. Immutable.
+ */
+public final class PinnedRelations implements RelationSource {
+  private final Map<RelationName, Relation> relations = new LinkedHashMap<>();
+
+  private final @Nullable String schemaRows;
+
+  /**
+   * Answers with {@code relations}, and knows nothing else.
+   *
+   * @param schemaRows what {@code information_schema} shows; null for a query that does not ask it
+   */
+  public PinnedRelations(List<Relation> relations, @Nullable String schemaRows) {
+    this.schemaRows = schemaRows;
+    for (Relation relation : relations) {
+      this.relations.put(RelationName.of(relation.getName()), relation);
+    }
+  }
+
+  /** What is to be known of {@code resolution} to come to it again. */
+  public static List<Relation> of(Resolution resolution) {
+    Map<RelationName, Relation> pinned = new LinkedHashMap<>();
+    for (ResolvedRelation relation : resolution.relations().values()) {
+      if (!(relation instanceof ResolvedSchemaView)) {
+        pinned.putIfAbsent(relation.name(), message(relation));
+      }
+    }
+    return List.copyOf(pinned.values());
+  }
+
+  private static Relation message(ResolvedRelation relation) {
+    Relation.Builder message =
+        Relation.newBuilder().setName(relation.name().toProto()).setPolicy(relation.policy());
+    switch (relation) {
+      case ResolvedTable table ->
+          message
+              .setKind(RelationKind.TABLE)
+              .setUuid(table.metadata().uuid())
+              .setMetadataLocation(table.metadata().metadataFileLocation());
+      case ResolvedView view ->
+          message
+              .setKind(RelationKind.VIEW)
+              .setMetadataLocation(view.definition().metadataLocation());
+      case ResolvedOutsideTable table ->
+          message.setKind(RelationKind.VIEW).setMetadataLocation(table.metadataLocation());
+      case ResolvedSchemaView view -> throw new IllegalArgumentException(view.name().toString());
+    }
+    return message.build();
+  }
+
+  @Override
+  public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
+    ResolveResponse.Builder response = ResolveResponse.newBuilder();
+    for (RelationName name : names) {
+      Relation known = relations.get(name);
+      response.addRelations(
+          known == null ? Relation.newBuilder().setName(name.toProto()).build() : known);
+    }
+    return response.build();
+  }
+
+  @Override
+  public ListRelationsResponse listRelations(Caller caller) {
+    return ListRelationsResponse.newBuilder().addAllRelations(relations.values()).build();
+  }
+
+  @Override
+  public @Nullable String schemaRows() {
+    return schemaRows;
+  }
+}

@@ -1,0 +1,83 @@
+package dev.weir.engine.analyzer.resolve;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.view.SQLViewRepresentation;
+import org.apache.iceberg.view.ViewMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a table or view looks like from outside, without its rows.
+ *
+ * @param comment of the whole
+ * @param query of a view; null for a table
+ */
+record RelationShape(List<Column> columns, @Nullable String comment, @Nullable String query) {
+
+  /**
+   * @param type in SQL
+   * @param key whether it is part of the primary key
+   */
+  record Column(
+      String name, String type, boolean required, boolean key, @Nullable String comment) {}
+
+  static RelationShape of(TableMetadata table) {
+    return new RelationShape(columns(table.schema()), table.properties().get("comment"), null);
+  }
+
+  static RelationShape of(ViewMetadata view) {
+    String query =
+        view.currentVersion().representations().stream()
+            .filter(SQLViewRepresentation.class::isInstance)
+            .map(representation -> ((SQLViewRepresentation) representation).sql())
+            .findFirst()
+            .orElse("");
+    return new RelationShape(columns(view.schema()), view.properties().get("comment"), query);
+  }
+
+  private static List<Column> columns(Schema schema) {
+    return schema.columns().stream().map(field -> column(schema, field)).toList();
+  }
+
+  private static Column column(Schema schema, NestedField field) {
+    return new Column(
+        field.name(),
+        type(field.type()),
+        field.isRequired(),
+        schema.identifierFieldIds().contains(field.fieldId()),
+        field.doc());
+  }
+
+  /** Also of what the SQL engine cannot read: the column is there all the same. */
+  private static String type(Type type) {
+    try {
+      return SqlTypeNames.of(type);
+    } catch (WeirException unreadable) {
+      return type.toString().toUpperCase(Locale.ROOT);
+    }
+  }
+
+  void write(JsonGenerator json) throws IOException {
+    json.writeStringField("comment", comment);
+    json.writeStringField("query", query);
+    json.writeArrayFieldStart("columns");
+    for (Column column : columns) {
+      json.writeStartObject();
+      json.writeStringField("name", column.name());
+      json.writeStringField("type", column.type());
+      json.writeBooleanField("required", column.required());
+      json.writeBooleanField("key", column.key());
+      json.writeStringField("comment", column.comment());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.weir.engine.analyzer.resolve;
+
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.parse.Similarity;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds relations whatever the case of their names, as the SQL engine does, though the catalog is
+ * case-sensitive. The exact spelling wins, so that {@code stock} and {@code "Stock"} can be two
+ * tables. All names are listed only when a name does not exist as written. Used for one statement
+ * by one thread.
+ */
+final class Spellings {
+  private final RelationSource meta;
+  private final Caller caller;
+  private final Map<RelationName, RelationName> spelled = new HashMap<>();
+  private @Nullable ListRelationsResponse listed;
+  private @Nullable ResolvedSchemaView schema;
+
+  Spellings(RelationSource meta, Caller caller) {
+    this.meta = meta;
+    this.caller = caller;
+  }
+
+  /**
+   * The relation for each of {@code names}, all at one point in the catalog's log. An ambiguous
+   * name has none.
+   */
+  Map<RelationName, Relation> resolve(Collection<RelationName> names) {
+    if (names.isEmpty()) {
+      return Map.of();
+    }
+    Map<RelationName, Relation> answers = ask(names);
+    boolean respelled = false;
+    for (Map.Entry<RelationName, Relation> answer : answers.entrySet()) {
+      if (answer.getValue().getKind() == RelationKind.RELATION_KIND_UNSPECIFIED
+          && !spelled.containsKey(answer.getKey())) {
+        List<RelationName> closest = closest(answer.getKey());
+        if (closest.size() == 1) {
+          spelled.put(answer.getKey(), closest.getFirst());
+          respelled = true;
+        }
+      }
+    }
+    return respelled ? ask(names) : answers;
+  }
+
+  /** The names that differ only in case and match best, level by level from the outermost. */
+  private List<RelationName> closest(RelationName written) {
+    RelationName folded = written.folded();
+    List<RelationName> candidates =
+        all().stream().filter(name -> name.folded().equals(folded)).toList();
+    List<String> levels = levels(written);
+    for (int level = 0; level < levels.size(); level++) {
+      candidates = prefer(candidates, level, levels.get(level));
+      candidates = prefer(candidates, level, levels.get(level).toLowerCase(Locale.ROOT));
+    }
+    return candidates;
+  }
+
+  private static List<RelationName> prefer(List<RelationName> names, int level, String spelling) {
+    List<RelationName> matching =
+        names.stream().filter(name -> levels(name).get(level).equals(spelling)).toList();
+    return matching.isEmpty() ? names : matching;
+  }
+
+  private static List<String> levels(RelationName name) {
+    return List.of(name.toString().split("\\.", -1));
+  }
+
+  private Map<RelationName, Relation> ask(Collection<RelationName> names) {
+    List<RelationName> distinct =
+        names.stream().map(name -> spelled.getOrDefault(name, name)).distinct().toList();
+    List<Relation> relations = meta.resolve(caller, distinct).getRelationsList();
+    Map<RelationName, Relation> answers = new LinkedHashMap<>();
+    for (RelationName name : names) {
+      answers.put(name, relations.get(distinct.indexOf(spelled.getOrDefault(name, name))));
+    }
+    return answers;
+  }
+
+  /** What the user may have meant, as a sentence. */
+  String hint(RelationName written) {
+    List<String> known = SchemaViews.in(written.namespace());
+    if (!known.isEmpty()) {
+      return "There are " + String.join(", ", known) + ".";
+    }
+    List<RelationName> ambiguous = closest(written);
+    if (ambiguous.size() > 1) {
+      return "Write the name in its exact case, as one of " + ambiguous + ".";
+    }
+    List<String> names = new ArrayList<>();
+    for (RelationName name : all()) {
+      if (name.name().equalsIgnoreCase(written.name())) {
+        return "Did you mean " + name + "?";
+      }
+      names.add(name.toString());
+    }
+    String similar = Similarity.nearest(written.toString(), names);
+    return similar != null
+        ? "Did you mean " + similar + "?"
+        : names.isEmpty()
+            ? "There are no tables that you may see."
+            : "SHOW TABLES lists what you may see.";
+  }
+
+  /** What {@code information_schema} and its like show, without the name of one of their views. */
+  ResolvedSchemaView schema(MetadataCache metadata) {
+    if (schema == null) {
+      String known = meta.schemaRows();
+      schema = ResolvedSchemaView.of(known == null ? SchemaRows.of(listed(), metadata) : known);
+    }
+    return schema;
+  }
+
+  private List<RelationName> all() {
+    return listed().getRelationsList().stream()
+        .map(relation -> RelationName.of(relation.getName()))
+        .toList();
+  }
+
+  private ListRelationsResponse listed() {
+    if (listed == null) {
+      listed = meta.listRelations(caller);
+    }
+    return listed;
+  }
+}

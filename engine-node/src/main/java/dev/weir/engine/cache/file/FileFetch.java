@@ -1,0 +1,167 @@
+package dev.weir.engine.cache.file;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.cache.file.Request.Slice;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parts of one copy on their way. It stops early when nobody needs them any more. What the disk has
+ * of them already, from before a restart, is kept when its checksum is right.
+ */
+final class FileFetch {
+  private final RemoteFile remote;
+  private final FileMap map;
+  private final BytesNearby nearby;
+  private final CacheFolder folder;
+  private final LongPredicate giveUp;
+  private final FileCacheMetrics metrics;
+  private final List<CacheIndex.Entry> entries;
+  private final int[][] sums;
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
+  private final AtomicReference<@Nullable WeirException> failure = new AtomicReference<>();
+  private final AtomicInteger open = new AtomicInteger();
+
+  /** Bytes of a request that are nearer than the store; null: it has to be asked. */
+  interface BytesNearby {
+    byte @Nullable [] read(Copy copy, Request request, List<FilePart> parts);
+  }
+
+  /**
+   * @param giveUp deletes about so many bytes of other copies; false: there are none to delete
+   */
+  FileFetch(
+      RemoteFile remote,
+      FileMap map,
+      BytesNearby nearby,
+      CacheFolder folder,
+      LongPredicate giveUp,
+      FileCacheMetrics metrics,
+      List<CacheIndex.Entry> entries) {
+    this.remote = remote;
+    this.map = map;
+    this.nearby = nearby;
+    this.folder = folder;
+    this.giveUp = giveUp;
+    this.metrics = metrics;
+    this.entries = entries;
+    this.sums = new int[entries.size()][];
+  }
+
+  /** What is on its way. */
+  List<CacheIndex.Entry> entries() {
+    return entries;
+  }
+
+  /** Checksums of what has come, for each entry. */
+  int[] sums(int entry) {
+    return sums[entry];
+  }
+
+  /** Why it has not all come; null when it has. */
+  @Nullable WeirException failure() {
+    return failure.get();
+  }
+
+  /** Completed when all is there, or with why it is not. */
+  CompletableFuture<Void> end() {
+    return end;
+  }
+
+  /** Nobody needs it any more. */
+  void stop(WeirException reason) {
+    failure.compareAndSet(null, reason);
+  }
+
+  /**
+   * Begins.
+   *
+   * @param threads that may wait for the store
+   * @param done told when nothing of it runs any more
+   */
+  void start(Executor threads, Consumer<FileFetch> done) {
+    List<FilePart> parts = parts();
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] = new int[Request.slices(i, parts.get(i)).size()];
+    }
+    List<Request> requests = Request.of(parts);
+    open.set(requests.size());
+    for (Request request : requests) {
+      try {
+        threads.execute(
+            () -> {
+              run(request);
+              ended(done);
+            });
+      } catch (RejectedExecutionException closed) {
+        stop(
+            new WeirException(
+                ErrorCode.UNAVAILABLE, "the node is stopping", "Try again in a moment."));
+        ended(done);
+      }
+    }
+  }
+
+  private List<FilePart> parts() {
+    return entries.stream().map(CacheIndex.Entry::part).toList();
+  }
+
+  private void ended(Consumer<FileFetch> done) {
+    if (open.decrementAndGet() == 0) {
+      done.accept(this);
+    }
+  }
+
+  private void run(Request request) {
+    if (failure.get() != null) {
+      return;
+    }
+    try {
+      if (!request.slices().stream().allMatch(this::isThere)) {
+        fetch(request);
+      }
+    } catch (WeirException e) {
+      stop(e);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      stop(
+          new WeirException(ErrorCode.INTERNAL, "a data file could not be fetched: " + e, null, e));
+    }
+  }
+
+  private boolean isThere(Slice slice) {
+    int[] known = entries.get(slice.part()).sums();
+    if (slice.number() >= known.length) {
+      return false;
+    }
+    byte[] bytes = folder.read(map.copy(), slice.range());
+    int sum = bytes == null ? 0 : Request.sum(ByteBuffer.wrap(bytes));
+    sums[slice.part()][slice.number()] = sum;
+    return bytes != null && sum == known[slice.number()];
+  }
+
+  private void fetch(Request request) {
+    byte[] bytes = map.known(request.range());
+    if (bytes == null) {
+      bytes = nearby.read(map.copy(), request, parts());
+    }
+    if (bytes == null) {
+      bytes = remote.read(request.range());
+      metrics.fetched(bytes.length);
+    }
+    for (Slice slice : request.slices()) {
+      int from = Math.toIntExact(slice.range().offset() - request.range().offset());
+      ByteBuffer part = ByteBuffer.wrap(bytes, from, Math.toIntExact(slice.range().length()));
+      sums[slice.part()][slice.number()] = Request.sum(part.duplicate());
+      folder.write(map.copy(), slice.range().offset(), part, giveUp);
+    }
+  }
+}

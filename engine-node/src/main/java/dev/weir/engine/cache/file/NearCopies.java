@@ -1,0 +1,77 @@
+package dev.weir.engine.cache.file;
+
+import dev.weir.contracts.engine.v1.ColumnRange;
+import dev.weir.contracts.engine.v1.FileRange;
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.engine.cache.file.Request.Slice;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Asks another node before the object store, as long as that is quicker. Thread-safe. */
+final class NearCopies {
+  /** So often other nodes are asked although they were slower, because that may have changed. */
+  private static final int ONE_OF = 50;
+
+  /** Weight of one answer in the average. */
+  private static final double NEWEST = 0.1;
+
+  private final Neighbours neighbours;
+  private final Hedge store;
+  private final FileCacheMetrics metrics;
+
+  // Guarded by this.
+  private double averageNanos;
+  private long passedOver;
+
+  NearCopies(Neighbours neighbours, Hedge store, FileCacheMetrics metrics) {
+    this.neighbours = neighbours;
+    this.store = store;
+    this.metrics = metrics;
+  }
+
+  /**
+   * The bytes of a request.
+   *
+   * @param parts whose slices are in the request
+   * @return null when they are to be asked of the store
+   */
+  byte @Nullable [] read(Neighbour neighbour, Copy copy, Request request, List<FilePart> parts) {
+    if (!isQuicker()) {
+      return null;
+    }
+    long started = System.nanoTime();
+    byte[] bytes = neighbours.read(neighbour, message(copy, request, parts));
+    answered(System.nanoTime() - started);
+    if (bytes == null || bytes.length != request.range().length()) {
+      return null;
+    }
+    metrics.cameFromNeighbour(bytes.length);
+    return bytes;
+  }
+
+  private static FileRange message(Copy copy, Request request, List<FilePart> parts) {
+    FileRange.Builder message =
+        FileRange.newBuilder()
+            .setLocation(copy.location())
+            .setRowGroup(copy.rowGroup())
+            .setOffset(request.range().offset())
+            .setLength(Math.toIntExact(request.range().length()));
+    for (Slice slice : request.slices()) {
+      message.addColumns(
+          ColumnRange.newBuilder()
+              .setColumn(parts.get(slice.part()).id())
+              .setOffset(slice.range().offset())
+              .setLength(Math.toIntExact(slice.range().length())));
+    }
+    return message.build();
+  }
+
+  private synchronized boolean isQuicker() {
+    return averageNanos <= store.averageNanos() || ++passedOver % ONE_OF == 0;
+  }
+
+  /** One that had nothing counts, too: asking it took that long. */
+  private synchronized void answered(long nanos) {
+    averageNanos += (averageNanos == 0 ? 1 : NEWEST) * (nanos - averageNanos);
+  }
+}

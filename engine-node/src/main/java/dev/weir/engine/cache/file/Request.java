@@ -1,0 +1,83 @@
+package dev.weir.engine.cache.file;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * What is asked for at once: bytes of one file, and the slices of its parts that are in them.
+ *
+ * @param slices in order
+ */
+record Request(Range range, List<Slice> slices) {
+  /** How much is asked for at once. */
+  static final int BYTES_MAX = 4 << 20;
+
+  /** So much is fetched for nothing rather than asked for separately. */
+  private static final int GAP_BYTES = 32 << 10;
+
+  private static final Comparator<Slice> IN_ORDER =
+      Comparator.<Slice>comparingLong(slice -> slice.range().offset())
+          .thenComparingLong(slice -> slice.range().end());
+
+  /**
+   * Some of a part of a file. Always the same for the same part, however it is fetched.
+   *
+   * @param part number of the part among those that are fetched
+   * @param number of the slice in its part
+   */
+  record Slice(int part, int number, Range range) {}
+
+  /** The slices of one part, of {@link #BYTES_MAX} at most; one at least. */
+  static List<Slice> slices(int number, FilePart part) {
+    List<Slice> slices = new ArrayList<>();
+    for (Range range : part.ranges()) {
+      long offset = range.offset();
+      do {
+        long length = Math.min(BYTES_MAX, range.end() - offset);
+        slices.add(new Slice(number, slices.size(), new Range(offset, length)));
+        offset += length;
+      } while (offset < range.end());
+    }
+    return slices;
+  }
+
+  /** Requests for some parts of one file: near ones together. */
+  static List<Request> of(List<FilePart> parts) {
+    List<Slice> slices = new ArrayList<>();
+    for (int number = 0; number < parts.size(); number++) {
+      slices.addAll(slices(number, parts.get(number)));
+    }
+    slices.sort(IN_ORDER);
+    List<Request> requests = new ArrayList<>();
+    int first = 0;
+    for (int next = 1; next <= slices.size(); next++) {
+      if (next == slices.size()
+          || !isNear(slices.get(first), slices.get(next - 1), slices.get(next))) {
+        requests.add(of(slices, first, next));
+        first = next;
+      }
+    }
+    return requests;
+  }
+
+  /** Checksum of a slice. */
+  static int sum(ByteBuffer bytes) {
+    CRC32C sum = new CRC32C();
+    sum.update(bytes);
+    return (int) sum.getValue();
+  }
+
+  private static boolean isNear(Slice first, Slice last, Slice next) {
+    return next.range().offset() - last.range().end() <= GAP_BYTES
+        && next.range().end() - first.range().offset() <= BYTES_MAX;
+  }
+
+  private static Request of(List<Slice> slices, int from, int to) {
+    long offset = slices.get(from).range().offset();
+    long length = slices.get(to - 1).range().end() - offset;
+    return new Request(new Range(offset, length), List.copyOf(slices.subList(from, to)));
+  }
+}

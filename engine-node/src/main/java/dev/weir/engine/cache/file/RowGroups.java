@@ -1,0 +1,141 @@
+package dev.weir.engine.cache.file;
+
+import dev.weir.engine.planner.NeededRows;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.FileFormat;
+import org.apache.iceberg.Metrics;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.types.Type;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.Statistics;
+import org.apache.parquet.format.Util;
+
+/**
+ * The row groups of a Parquet file: which of them can have rows that are needed, and footers for
+ * files that have one of them alone. Immutable.
+ */
+final class RowGroups {
+  private final FileMetaData metadata;
+
+  /** Columns that are not made of others, by id. */
+  private final Map<Integer, Leaf> leaves;
+
+  /**
+   * A column that is not made of others.
+   *
+   * @param number of its chunk in a row group
+   * @param element its type in the file
+   */
+  private record Leaf(int number, SchemaElement element) {}
+
+  RowGroups(FileMetaData metadata) {
+    this.metadata = metadata;
+    this.leaves = leaves(metadata.getSchema());
+  }
+
+  private static Map<Integer, Leaf> leaves(List<SchemaElement> schema) {
+    Map<Integer, Leaf> leaves = new HashMap<>();
+    int next = 1; // behind the root, which stands for the row
+    int number = 0;
+    while (next < schema.size()) {
+      SchemaElement column = schema.get(next);
+      if (column.getNum_children() == 0 && column.isSetField_id()) {
+        leaves.put(column.getField_id(), new Leaf(number, column));
+      }
+      int open = 1;
+      while (open > 0 && next < schema.size()) {
+        int children = schema.get(next++).getNum_children();
+        open += children - 1;
+        number += children == 0 ? 1 : 0;
+      }
+    }
+    return leaves;
+  }
+
+  /** How many there are. */
+  int count() {
+    return metadata.getRow_groupsSize();
+  }
+
+  /** Numbers of those that may have some of the rows. */
+  List<Integer> with(NeededRows rows) {
+    List<Integer> groups = new ArrayList<>();
+    for (int group = 0; group < count(); group++) {
+      if (rows.mayBeIn(described(metadata.getRow_groups().get(group), rows))) {
+        groups.add(group);
+      }
+    }
+    return groups;
+  }
+
+  /** A row group as if it were a data file, so that one evaluator judges both. */
+  private DataFile described(RowGroup group, NeededRows rows) {
+    Map<Integer, Long> counts = new HashMap<>();
+    Map<Integer, Long> nulls = new HashMap<>();
+    Map<Integer, ByteBuffer> lower = new HashMap<>();
+    Map<Integer, ByteBuffer> upper = new HashMap<>();
+    for (Integer id : rows.columns()) {
+      Leaf leaf = leaves.get(id);
+      Type type = rows.schema().findType(id);
+      ColumnMetaData chunk =
+          leaf == null || leaf.number() >= group.getColumnsSize()
+              ? null
+              : group.getColumns().get(leaf.number()).getMeta_data();
+      if (chunk != null && chunk.isSetStatistics()) {
+        Statistics values = chunk.getStatistics();
+        if (values.isSetNull_count()) {
+          counts.put(id, chunk.getNum_values());
+          nulls.put(id, values.getNull_count());
+        }
+        ByteBuffer least = Bounds.of(leaf.element(), values.getMin_value(), type);
+        ByteBuffer most = Bounds.of(leaf.element(), values.getMax_value(), type);
+        if (least != null && most != null) {
+          lower.put(id, least);
+          upper.put(id, most);
+        }
+      }
+    }
+    return DataFiles.builder(PartitionSpec.unpartitioned())
+        .withPath("row-group")
+        .withFormat(FileFormat.PARQUET)
+        .withFileSizeInBytes(1)
+        .withMetrics(new Metrics(group.getNum_rows(), null, counts, nulls, null, lower, upper))
+        .build();
+  }
+
+  /** The footer of a file that has one row group alone, at the offsets that it has here. */
+  FileMetaData only(int group) {
+    RowGroup alone = new RowGroup(metadata.getRow_groups().get(group));
+    for (ColumnChunk chunk : alone.getColumns()) {
+      // It would tell whether the row group is needed, which it is, and is far from the columns.
+      chunk.getMeta_data().unsetBloom_filter_offset();
+      chunk.getMeta_data().unsetBloom_filter_length();
+    }
+    FileMetaData footer =
+        new FileMetaData(
+            metadata.getVersion(), metadata.getSchema(), alone.getNum_rows(), List.of(alone));
+    footer.setKey_value_metadata(metadata.getKey_value_metadata());
+    footer.setCreated_by(metadata.getCreated_by());
+    footer.setColumn_orders(metadata.getColumn_orders());
+    return footer;
+  }
+
+  /** As it is written at the end of a file, without what is behind it. */
+  static byte[] bytes(FileMetaData footer) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Util.writeFileMetaData(footer, bytes);
+    return bytes.toByteArray();
+  }
+}

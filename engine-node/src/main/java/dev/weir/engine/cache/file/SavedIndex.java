@@ -1,0 +1,76 @@
+package dev.weir.engine.cache.file;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * What a cache has on its disk, as a file for its next start. It may say too much or too little:
+ * checksums tell what is really there.
+ */
+final class SavedIndex {
+  private SavedIndex() {}
+
+  /** Replaces the file. */
+  static void write(Path file, Collection<CacheIndex.Entry> entries) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    try (DataOutputStream out =
+        new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(next)))) {
+      out.writeInt(entries.size());
+      for (CacheIndex.Entry entry : entries) {
+        out.writeUTF(entry.part().copy().location());
+        out.writeInt(entry.part().copy().rowGroup());
+        out.writeInt(entry.part().id());
+        out.writeInt(entry.part().ranges().size());
+        for (Range range : entry.part().ranges()) {
+          out.writeLong(range.offset());
+          out.writeLong(range.length());
+        }
+        out.writeInt(entry.sums().length);
+        for (int sum : entry.sums()) {
+          out.writeInt(sum);
+        }
+      }
+    }
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Hands on each part with its checksums. */
+  static void read(Path file, BiConsumer<FilePart, int[]> parts) throws IOException {
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      for (int left = in.readInt(); left > 0; left--) {
+        Copy copy = new Copy(in.readUTF(), in.readInt());
+        int id = in.readInt();
+        List<Range> ranges = new ArrayList<>();
+        for (int count = in.readInt(); count > 0; count--) {
+          ranges.add(new Range(in.readLong(), in.readLong()));
+        }
+        FilePart part = new FilePart(copy, id, List.copyOf(ranges));
+        int[] sums = new int[countOf(part, in.readInt())];
+        for (int i = 0; i < sums.length; i++) {
+          sums[i] = in.readInt();
+        }
+        parts.accept(part, sums);
+      }
+    }
+  }
+
+  /** So that a damaged file cannot ask for all memory. */
+  private static int countOf(FilePart part, int said) throws IOException {
+    if (said != Request.slices(0, part).size()) {
+      throw new EOFException("the number of checksums is wrong");
+    }
+    return said;
+  }
+}

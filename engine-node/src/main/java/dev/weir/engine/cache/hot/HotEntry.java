@@ -1,0 +1,125 @@
+package dev.weir.engine.cache.hot;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotDatabase;
+import dev.weir.engine.planner.HotScan;
+import dev.weir.engine.planner.PlannedTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
+
+/** Columns of one snapshot that are hot. Not thread-safe but for what is final. */
+final class HotEntry {
+
+  /** A table at a snapshot. */
+  record Key(String table, long snapshot) {
+    static Key of(ResolvedTable table) {
+      return new Key(table.metadata().uuid(), table.snapshot().snapshotId());
+    }
+  }
+
+  private record Column(String name, Type type) {}
+
+  private final Key key;
+  private final HotDatabase database;
+  private final Map<Integer, Column> columns = new HashMap<>();
+  private final Set<String> files;
+  private final long rows;
+  private final long bytes;
+  private int users;
+  private boolean retired;
+  private long usedNanos;
+
+  HotEntry(
+      Key key,
+      HotDatabase database,
+      List<NestedField> fields,
+      PlannedTable all,
+      long bytes,
+      long nowNanos) {
+    this.key = key;
+    this.database = database;
+    fields.forEach(field -> columns.put(field.fieldId(), new Column(field.name(), field.type())));
+    this.files = all.files().stream().map(all::rowsOf).collect(Collectors.toUnmodifiableSet());
+    this.rows = all.files().stream().mapToLong(DataFile::recordCount).sum();
+    this.bytes = bytes;
+    this.usedNanos = nowNanos;
+  }
+
+  Key key() {
+    return key;
+  }
+
+  HotDatabase database() {
+    return database;
+  }
+
+  HotScan scan() {
+    return new HotScan(database.relation(), columns.keySet());
+  }
+
+  /** Ids of its columns. */
+  Set<Integer> columns() {
+    return columns.keySet();
+  }
+
+  /** The rows of data files that it was made of, as {@link PlannedTable#rowsOf} names them. */
+  Set<String> files() {
+    return files;
+  }
+
+  long rows() {
+    return rows;
+  }
+
+  /** Of its file. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Whether it has those columns, by the names and types that the table has now. */
+  boolean has(ResolvedTable table, Set<Integer> ids) {
+    return ids.stream()
+        .allMatch(
+            id -> {
+              NestedField field = table.schema().findField(id);
+              Column column = columns.get(id);
+              return column != null
+                  && column.name().equals(field.name())
+                  && column.type().equals(field.type());
+            });
+  }
+
+  void enter(long nowNanos) {
+    users++;
+    usedNanos = nowNanos;
+  }
+
+  void leave() {
+    users--;
+  }
+
+  boolean isUsed() {
+    return users > 0;
+  }
+
+  /** When somebody began to use it last. */
+  long usedNanos() {
+    return usedNanos;
+  }
+
+  /** Nobody is to find it any more. */
+  void retire() {
+    retired = true;
+  }
+
+  /** Whether it can be closed now. */
+  boolean isOver() {
+    return retired && users == 0;
+  }
+}

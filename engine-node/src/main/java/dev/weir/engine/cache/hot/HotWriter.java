@@ -1,0 +1,102 @@
+package dev.weir.engine.cache.hot;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotDatabase;
+import dev.weir.engine.execution.duckdb.HotFiller;
+import dev.weir.engine.planner.FilePlanner;
+import dev.weir.engine.planner.PlannedTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/** Writes columns of a snapshot into a file. One thread at a time. */
+final class HotWriter {
+  private static final Duration FILES_WITHIN = Duration.ofMinutes(5);
+
+  /** Of the size of data files; measured: 0.6 to 2 times. */
+  private static final double GROWTH = 2;
+
+  private final Path folder;
+  private final HotFiller filler;
+  private final FilePlanner planner;
+  private long serial;
+
+  HotWriter(Path folder, HotFiller filler, FilePlanner planner) {
+    this.folder = folder;
+    this.filler = filler;
+    this.planner = planner;
+  }
+
+  /** Whether a snapshot has all data files of an entry, and perhaps others. */
+  boolean isAddedTo(ResolvedTable table, HotEntry former) {
+    PlannedTable now = planner.plan(table, Expressions.alwaysTrue());
+    return now.files().stream()
+        .map(now::rowsOf)
+        .collect(Collectors.toSet())
+        .containsAll(former.files());
+  }
+
+  /**
+   * Writes a file; null when there is no room for it.
+   *
+   * @param former to whose file the other data files of the snapshot are added; null: there is none
+   * @param room told how many bytes it may take, says whether they are there
+   */
+  @Nullable HotEntry write(
+      ResolvedTable table, Set<Integer> columns, @Nullable HotEntry former, LongPredicate room)
+      throws IOException {
+    PlannedTable all = planner.plan(table, Expressions.alwaysTrue());
+    List<DataFile> files =
+        all.files().stream()
+            .filter(file -> former == null || !former.files().contains(all.rowsOf(file)))
+            .toList();
+    List<NestedField> fields =
+        table.schema().columns().stream()
+            .filter(field -> columns.contains(field.fieldId()))
+            .toList();
+    if (!room.test(estimate(table, all, files, fields) + (former == null ? 0 : former.bytes()))) {
+      return null;
+    }
+    HotDatabase database =
+        filler.fill(
+            new HotFiller.Source(
+                table, fields, former == null ? null : former.database().file(), all, files),
+            folder,
+            ++serial,
+            Instant.now().plus(FILES_WITHIN));
+    return new HotEntry(
+        HotEntry.Key.of(table),
+        database,
+        fields,
+        all,
+        Files.size(database.file()),
+        System.nanoTime());
+  }
+
+  private static long estimate(
+      ResolvedTable table, PlannedTable all, List<DataFile> files, List<NestedField> fields) {
+    Map<Integer, HotCosts.Column> costs = HotCosts.of(table, all);
+    double width = 0;
+    for (NestedField field : fields) {
+      width += costs.get(field.fieldId()).width();
+    }
+    long rows = files.stream().mapToLong(DataFile::recordCount).sum();
+    return (long) (GROWTH * width * rows);
+  }
+
+  /** Has what is being written fail. From any thread. */
+  void cancel() {
+    filler.cancel();
+  }
+}

@@ -1,0 +1,5 @@
+/** Columns that keep being read, kept in the SQL engine's own format. */
+@NullMarked
+package dev.weir.engine.cache.hot;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Caches of table data on the disk of a compute node. */
+@NullMarked
+package dev.weir.engine.cache;
+
+import org.jspecify.annotations.NullMarked;

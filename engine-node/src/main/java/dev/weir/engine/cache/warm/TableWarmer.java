@@ -1,0 +1,134 @@
+package dev.weir.engine.cache.warm;
+
+import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import io.grpc.StatusRuntimeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks again and again which tables there are and whether they have changed, and brings those to a
+ * node's disk whose queries come to it. Closing it stops that.
+ */
+public final class TableWarmer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TableWarmer.class);
+  private static final long EVERY_MILLIS = 3_000;
+  private static final long META_MILLIS = 5_000;
+
+  /** The one that there is. */
+  private static final String TENANT = "default";
+
+  private final MetaServiceBlockingStub meta;
+  private final TableLoad load;
+  private final CacheStrategy strategy;
+  private final Supplier<Predicate<String>> own;
+
+  /** Where the metadata was of what has been brought, by table. For the timer's thread. */
+  private Map<String, String> brought = new HashMap<>();
+
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("table-warmer").factory());
+
+  private TableWarmer(
+      MetaServiceBlockingStub meta,
+      TableLoad load,
+      CacheStrategy strategy,
+      Supplier<Predicate<String>> own) {
+    this.meta = meta;
+    this.load = load;
+    this.strategy = strategy;
+    this.own = own;
+  }
+
+  /**
+   * Begins.
+   *
+   * @param strategy not LOAD_ON_DEMAND
+   * @param own tells, as things are now, whether queries of a table come to this node, by its uuid
+   */
+  public static TableWarmer start(
+      MetaServiceBlockingStub meta,
+      TableLoad load,
+      CacheStrategy strategy,
+      Supplier<Predicate<String>> own) {
+    TableWarmer warmer = new TableWarmer(meta, load, strategy, own);
+    var unused =
+        warmer.timer.scheduleWithFixedDelay(warmer::look, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    return warmer;
+  }
+
+  private void look() {
+    try {
+      Predicate<String> ownNow = own.get();
+      Map<String, String> now = new HashMap<>();
+      for (Relation table : tables()) {
+        if (ownNow.test(table.getUuid())) {
+          bring(table);
+          now.put(table.getUuid(), table.getMetadataLocation());
+        }
+      }
+      brought = now;
+    } catch (StatusRuntimeException e) {
+      LOG.warn("warm.look status=" + e.getStatus());
+    } catch (RuntimeException e) {
+      LOG.warn("warm.look failed", e);
+    }
+  }
+
+  private void bring(Relation table) {
+    if (table.getMetadataLocation().equals(brought.get(table.getUuid()))) {
+      return;
+    }
+    try {
+      boolean whole = load.run(table, strategy == CacheStrategy.LOAD_ALL);
+      LOG.info(
+          "warm.table uuid=" + table.getUuid() + (whole ? "" : " cut short: the cache is full"));
+    } catch (WeirException e) {
+      // Queries meet the same failure, and say what it is about.
+      LOG.warn("warm.table uuid=" + table.getUuid(), e);
+    }
+  }
+
+  /** As an administrator sees them: what a table is read for is checked with each query. */
+  private List<Relation> tables() {
+    MetaServiceBlockingStub soon = meta.withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS);
+    return soon
+        .listPrincipals(ListPrincipalsRequest.newBuilder().setTenant(TENANT).build())
+        .getPrincipalsList()
+        .stream()
+        .filter(Principal::getAdmin)
+        .findFirst()
+        .map(
+            admin ->
+                soon.listRelations(
+                        ListRelationsRequest.newBuilder()
+                            .setTenant(TENANT)
+                            .setPrincipal(admin.getName())
+                            .build())
+                    .getRelationsList())
+        .orElse(List.of())
+        .stream()
+        .filter(relation -> relation.getKind() == RelationKind.TABLE)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+}

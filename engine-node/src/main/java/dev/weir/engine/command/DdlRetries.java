@@ -1,0 +1,85 @@
+package dev.weir.engine.command;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.TableAccess;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats a statement with IF [NOT] EXISTS or OR REPLACE that lost a race between its existence
+ * check and its commit. Such a statement is valid whichever of the two commits first. Thread-safe.
+ */
+final class DdlRetries {
+  /** Retries in one process are serialized, so this bounds races with other gateways only. */
+  private static final int RETRIES_MAX = 10;
+
+  private static final Set<ErrorCode> CREATE_RACES =
+      Set.of(ErrorCode.ALREADY_EXISTS, ErrorCode.COMMIT_CONFLICT);
+  private static final Set<ErrorCode> DROP_RACES =
+      Set.of(ErrorCode.TABLE_NOT_FOUND, ErrorCode.COMMIT_CONFLICT);
+
+  private final LoadingCache<String, Lock> locks =
+      Caffeine.newBuilder().weakValues().build(name -> new ReentrantLock(true));
+
+  /** One execution of the statement, including its existence and privilege checks. */
+  @FunctionalInterface
+  interface Attempt {
+    CommandResult run() throws InterruptedException;
+  }
+
+  CommandResult run(TableCommand command, QueryContext context, Attempt attempt)
+      throws InterruptedException {
+    String target = targetOf(command, context);
+    if (target == null) {
+      return attempt.run();
+    }
+    Set<ErrorCode> races = command instanceof TableCommand.DropRelation ? DROP_RACES : CREATE_RACES;
+    for (int retries = 0; ; retries++) {
+      try {
+        return retries == 0 ? attempt.run() : runLocked(target, attempt);
+      } catch (WeirException failure) {
+        if (!races.contains(failure.code()) || retries == RETRIES_MAX) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private CommandResult runLocked(String target, Attempt attempt) throws InterruptedException {
+    Lock lock = locks.get(target.toLowerCase(Locale.ROOT));
+    lock.lockInterruptibly();
+    try {
+      return attempt.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The name that a conditional statement changes; null for any other statement. */
+  private static @Nullable String targetOf(TableCommand command, QueryContext context) {
+    return switch (command) {
+      case TableCommand.CreateNamespace create when create.ifNotExists() ->
+          create.namespace().toString();
+      case TableCommand.CreateTable create when create.ifNotExists() || create.orReplace() ->
+          TableAccess.qualified(create.table(), context).toString();
+      case TableCommand.CreateTableAs create when create.ifNotExists() || create.orReplace() ->
+          TableAccess.qualified(create.table(), context).toString();
+      case TableCommand.CreateView create when create.ifNotExists() || create.orReplace() ->
+          TableAccess.qualified(create.name(), context).toString();
+      case TableCommand.AddColumn add when add.ifNotExists() ->
+          TableAccess.qualified(add.table(), context).toString();
+      case TableCommand.DropRelation drop when drop.ifExists() ->
+          TableAccess.qualified(drop.name(), context).toString();
+      default -> null;
+    };
+  }
+}

@@ -1,0 +1,12 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryUsage;
+import java.util.List;
+
+/** The recorded usage, for SHOW USAGE. Thread-safe. */
+@FunctionalInterface
+public interface UsageSource {
+  /** The caller's own usage, or that of all users for an administrator; the latest day first. */
+  List<QueryUsage> listUsage(Caller caller);
+}

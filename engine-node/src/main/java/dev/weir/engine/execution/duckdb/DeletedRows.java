@@ -1,0 +1,302 @@
+package dev.weir.engine.execution.duckdb;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.RemovalCause;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.planner.FileRead;
+import dev.weir.engine.planner.PlannedTable;
+import dev.weir.sql.SqlText;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileContent;
+import org.apache.iceberg.FileFormat;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.deletes.PositionDeleteIndex;
+import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.io.IOUtil;
+import org.apache.iceberg.io.SeekableInputStream;
+import org.apache.iceberg.types.Types.NestedField;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which rows of data files are deleted without the file being rewritten, as small Parquet files of
+ * row numbers that the SQL engine can join. Position deletes, deletion vectors and equality deletes
+ * all become row numbers, once for a data file and what belongs to it. Thread-safe.
+ */
+public final class DeletedRows {
+  /** The column with the number of a deleted row, from 0. */
+  public static final String ROW = "weir_deleted_row";
+
+  /** Longer than any statement runs: a file that one uses is not deleted. */
+  private static final Duration KEPT = Duration.ofHours(2);
+
+  private static final long BYTES_MAX = 1L << 30;
+  private static final Duration FILES_WITHIN = Duration.ofMinutes(5);
+  private static final String TABLE = "weir_positions";
+
+  private record Positions(Path file, int bytes) {}
+
+  private final DuckEngine engine;
+  private final FilePlaces places;
+  private final FileIO io;
+  private final Path folder;
+  private final Cache<String, Positions> made;
+
+  private DeletedRows(DuckEngine engine, FilePlaces places, FileIO io, Path folder) {
+    this.engine = engine;
+    this.places = places;
+    this.io = io;
+    this.folder = folder;
+    this.made =
+        Caffeine.newBuilder()
+            .maximumWeight(BYTES_MAX)
+            .weigher((String name, Positions positions) -> positions.bytes())
+            .expireAfterAccess(KEPT)
+            .removalListener(
+                (String name, Positions positions, RemovalCause cause) -> delete(positions))
+            .build();
+  }
+
+  /**
+   * One that has made nothing yet; what an earlier process left in its folder is deleted.
+   *
+   * @param io reads deletion vectors
+   * @param folder that the SQL engine may read and write
+   * @throws WeirException DATA_FOLDER_UNUSABLE
+   */
+  public static DeletedRows open(DuckEngine engine, FilePlaces places, FileIO io, Path folder) {
+    ScratchFolder.open(folder);
+    return new DeletedRows(engine, places, io, folder.toAbsolutePath());
+  }
+
+  private static void delete(Positions positions) {
+    try {
+      Files.deleteIfExists(positions.file());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * The file with the numbers of a data file's deleted rows.
+   *
+   * @param deletes what says so; at least one
+   * @throws WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE, DISK_FULL, UNAVAILABLE,
+   *     CANCELLED
+   */
+  String pathOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    return made.get(PlannedTable.rowsOf(file, deletes), unseen -> make(table, file, deletes))
+        .file()
+        .toString();
+  }
+
+  private Positions make(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    List<FileRead> reads = new ArrayList<>();
+    for (DeleteFile delete : deletes) {
+      if (delete.format() != FileFormat.PUFFIN) {
+        requireParquet(table, delete);
+        reads.add(FileRead.all(delete));
+      }
+    }
+    Map<List<Integer>, List<DeleteFile>> byKey = equalityDeletes(deletes);
+    byKey.keySet().forEach(key -> reads.add(new FileRead(file, Set.copyOf(key))));
+    try (FilePlaces.Lease ignored = places.lease(reads, Instant.now().plus(FILES_WITHIN))) {
+      List<String> names =
+          byKey.isEmpty()
+              ? null
+              : ParquetNames.ofFileWithoutIds(Path.of(places.pathOf(file.location())));
+      List<String> queries = new ArrayList<>();
+      byKey.forEach((key, equal) -> queries.add(rowsWith(table, file, names, key, equal)));
+      List<String> positions =
+          deletes.stream()
+              .filter(delete -> delete.content() == FileContent.POSITION_DELETES)
+              .filter(delete -> delete.format() == FileFormat.PARQUET)
+              .map(delete -> places.pathOf(delete.location()))
+              .toList();
+      if (!positions.isEmpty()) {
+        queries.add(
+            "SELECT pos FROM read_parquet("
+                + SqlText.strings(positions)
+                + ", hive_partitioning = false) WHERE file_path = "
+                + SqlText.string(file.location()));
+      }
+      return write(queries, vectors(deletes));
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("reading deleted rows of " + table.name(), e);
+    }
+  }
+
+  private static void requireParquet(ResolvedTable table, DeleteFile delete) {
+    if (delete.format() != FileFormat.PARQUET) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "table " + table.name() + " has deletes in " + delete.format() + " files",
+          "Weir reads deletes in Parquet and deletion vectors; compact the table with the engine"
+              + " that wrote them.");
+    }
+  }
+
+  /** By the columns that have to be equal. */
+  private static Map<List<Integer>, List<DeleteFile>> equalityDeletes(List<DeleteFile> deletes) {
+    return deletes.stream()
+        .filter(delete -> delete.content() == FileContent.EQUALITY_DELETES)
+        .collect(
+            Collectors.groupingBy(
+                DeleteFile::equalityFieldIds,
+                () -> new TreeMap<>(Comparator.comparing(List::toString)),
+                Collectors.toList()));
+  }
+
+  /**
+   * Numbers of the rows that have the same values as one in the deletes.
+   *
+   * @param names of the file's columns when it lacks field ids; null: it has them
+   */
+  private String rowsWith(
+      ResolvedTable table,
+      DataFile file,
+      @Nullable List<String> names,
+      List<Integer> key,
+      List<DeleteFile> deletes) {
+    List<NestedField> fields = key.stream().map(id -> column(table, id)).toList();
+    String mapping = ", schema = " + FieldMapping.of(fields, DeletedRows::keyName);
+    String plain = ManifestFacts.CAN_HAVE_NAN + ", hive_partitioning = false)";
+    String rows =
+        fields.stream()
+                .map(field -> keyValue(table, file, names, field))
+                .collect(
+                    Collectors.joining(", ", "(SELECT file_row_number, ", " FROM read_parquet("))
+            + SqlText.string(places.pathOf(file.location()))
+            + (names == null ? mapping : "")
+            + plain
+            + ")";
+    List<String> paths = deletes.stream().map(delete -> places.pathOf(delete.location())).toList();
+    return "SELECT d.file_row_number FROM "
+        + rows
+        + " AS d SEMI JOIN read_parquet("
+        + SqlText.strings(paths)
+        + mapping
+        + plain
+        + " AS e ON "
+        + fields.stream()
+            .map(DeletedRows::keyName)
+            .map(name -> "d." + name + " IS NOT DISTINCT FROM e." + name)
+            .collect(Collectors.joining(" AND "));
+  }
+
+  private static String keyName(NestedField field) {
+    return "k" + field.fieldId();
+  }
+
+  /** The value of a key column in the rows of a data file, which need not store the column. */
+  private static String keyValue(
+      ResolvedTable table, DataFile file, @Nullable List<String> names, NestedField field) {
+    String value = ManifestFacts.partitionValue(table, file, field);
+    if (value == null && names == null) {
+      return keyName(field);
+    }
+    if (value == null) {
+      String name =
+          ParquetNames.find(table, field, ParquetNames.mapping(table).find(field.fieldId()), names);
+      value = name == null ? FieldMapping.initialDefault(field) : SqlText.name(name);
+    }
+    return "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ") AS " + keyName(field);
+  }
+
+  /** A column that rows are deleted by; the table may have lost it since. */
+  private static NestedField column(ResolvedTable table, int id) {
+    List<Schema> schemas = new ArrayList<>(List.of(table.schema()));
+    schemas.addAll(table.metadata().schemas().reversed());
+    return schemas.stream()
+        .flatMap(schema -> schema.columns().stream())
+        .filter(field -> field.fieldId() == id)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.STATEMENT_NOT_SUPPORTED,
+                    "rows of table " + table.name() + " are deleted by a field inside of a column",
+                    "Compact the table with the engine that deleted them."));
+  }
+
+  private List<PositionDeleteIndex> vectors(List<DeleteFile> deletes) throws IOException {
+    List<PositionDeleteIndex> vectors = new ArrayList<>();
+    for (DeleteFile delete : deletes) {
+      if (delete.format() == FileFormat.PUFFIN) {
+        byte[] bytes = new byte[Math.toIntExact(delete.contentSizeInBytes())];
+        try (SeekableInputStream in = io.newInputFile(delete.location()).newStream()) {
+          in.seek(delete.contentOffset());
+          IOUtil.readFully(in, bytes, 0, bytes.length);
+        }
+        vectors.add(PositionDeleteIndex.deserialize(bytes, delete));
+      }
+    }
+    return vectors;
+  }
+
+  private Positions write(List<String> queries, List<PositionDeleteIndex> vectors)
+      throws SQLException, IOException {
+    Path file = folder.resolve(UUID.randomUUID() + ".parquet");
+    DuckDBConnection connection = engine.lend();
+    boolean usable = false;
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("CREATE OR REPLACE TEMP TABLE " + TABLE + " (p BIGINT)");
+      try (DuckDBAppender rows = connection.createAppender("temp", "main", TABLE)) {
+        for (PositionDeleteIndex vector : vectors) {
+          vector.forEach(position -> append(rows, position));
+        }
+      }
+      List<String> all = new ArrayList<>(queries);
+      all.add("SELECT p FROM temp." + TABLE);
+      statement.execute(
+          "COPY (SELECT DISTINCT p AS "
+              + ROW
+              + " FROM ("
+              + String.join(" UNION ALL ", all)
+              + ") AS deleted(p) ORDER BY 1) TO "
+              + SqlText.string(file.toString())
+              + " (FORMAT parquet)");
+      statement.execute("DROP TABLE temp." + TABLE);
+      usable = true;
+    } finally {
+      engine.giveBack(connection, usable);
+      if (!usable) {
+        Files.deleteIfExists(file);
+      }
+    }
+    return new Positions(file, Math.toIntExact(Files.size(file)));
+  }
+
+  private static void append(DuckDBAppender rows, long position) {
+    try {
+      rows.beginRow().append(position).endRow();
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+}

@@ -1,0 +1,316 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.TimeZones;
+import dev.weir.engine.analyzer.lineage.QuerySources;
+import dev.weir.engine.analyzer.parse.EditedText;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SourceText;
+import dev.weir.engine.planner.OrderedColumns;
+import dev.weir.engine.planner.StatementColumns;
+import dev.weir.engine.planner.StatementPlan;
+import dev.weir.engine.session.SqlSession;
+import dev.weir.sql.SqlText;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBPreparedStatement;
+import org.jspecify.annotations.Nullable;
+
+/** A lent connection that looks at the views of one statement. */
+public final class DuckSession implements SqlSession {
+  private final DuckEngine engine;
+  private final ViewSets viewSets;
+  private final DuckDBConnection connection;
+  private final ViewSets.@Nullable Lease views;
+  private final ParsedStatement parsed;
+  private final String namespace;
+  private final StatementPlan plan;
+  private EditedText text;
+  private final FilePlaces.Lease files;
+  private final List<HotTables.Lease> hot;
+  private @Nullable PreparedStatement prepared;
+  private @Nullable DuckDBPreparedStatement run;
+  private ResourceBudget.@Nullable Claim claim;
+  private boolean usable = true;
+  private boolean closed;
+  private boolean zoned;
+
+  DuckSession(
+      DuckEngine engine,
+      ViewSets viewSets,
+      DuckDBConnection connection,
+      ViewSets.@Nullable Lease views,
+      ParsedStatement parsed,
+      String namespace,
+      StatementPlan plan,
+      EditedText text,
+      FilePlaces.Lease files,
+      List<HotTables.Lease> hot) {
+    this.engine = engine;
+    this.viewSets = viewSets;
+    this.connection = connection;
+    this.views = views;
+    this.parsed = parsed;
+    this.namespace = namespace;
+    this.plan = plan;
+    this.text = text;
+    this.files = files;
+    this.hot = hot;
+  }
+
+  @Override
+  public DuckDBConnection connection() {
+    return connection;
+  }
+
+  @Override
+  public String sql() {
+    if (parsed.hasUnknownPivots()) {
+      text = PivotValues.fill(connection, parsed.text().text(), text, this::failure);
+    }
+    return text.text();
+  }
+
+  @Override
+  public boolean hasColumnsOfRows() {
+    return parsed.hasUnknownPivots();
+  }
+
+  @Override
+  public List<PinnedTable> tables() {
+    return plan.resolution().pinned();
+  }
+
+  @Override
+  public List<String> warnings() {
+    return plan.hot().values().stream().flatMap(scan -> scan.warnings().stream()).toList();
+  }
+
+  @Override
+  public boolean reads(TableIdentifier relation) {
+    return plan.resolution().relations().values().stream()
+        .anyMatch(read -> read.name().toString().equalsIgnoreCase(relation.toString()));
+  }
+
+  @Override
+  public QuerySources sources() {
+    return QuerySources.of(parsed, namespace, plan.resolution());
+  }
+
+  @Override
+  public Map<String, List<String>> orderedColumns() {
+    return OrderedColumns.of(parsed, namespace, plan.resolution());
+  }
+
+  /** As {@link StatementColumns#names}. */
+  Map<String, List<String>> tableColumns() {
+    return StatementColumns.names(parsed, namespace, plan.resolution());
+  }
+
+  /**
+   * Claims memory and spill space for the statement until the session is closed. Called at most
+   * once.
+   *
+   * @param cluster whose limits apply; null: only those of the node
+   */
+  public void claim(@Nullable ClusterDefinition cluster) {
+    claim = engine.budget().claim(cluster);
+    if (claim.limitsMemory()) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("SET operator_memory_limit = '" + claim.memoryBytes() + "B'");
+      } catch (SQLException e) {
+        throw DuckErrors.plain(e);
+      }
+    }
+  }
+
+  /** The connection is reused, so it must not keep the limit. */
+  private void releaseClaim() {
+    if (claim == null) {
+      return;
+    }
+    claim.close();
+    if (claim.limitsMemory()) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("RESET operator_memory_limit");
+      } catch (SQLException e) {
+        usable = false;
+      }
+    }
+  }
+
+  /** Sets the session time zone until the session is closed. Called before it is prepared. */
+  void useTimeZone(ZoneId zone) {
+    if (zone.equals(ZoneOffset.UTC)) {
+      return;
+    }
+    zoned = true;
+    try {
+      setTimeZone(zone);
+    } catch (SQLException e) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The SQL engine does not support the time zone " + zone + ".",
+          "Use another IANA name for the same region, such as Europe/Vienna.",
+          e);
+    }
+  }
+
+  /** The connection is reused, so it must not keep the time zone. */
+  private void resetTimeZone() {
+    try {
+      if (zoned) {
+        setTimeZone(ZoneOffset.UTC);
+      }
+    } catch (SQLException e) {
+      usable = false;
+    }
+  }
+
+  private void setTimeZone(ZoneId zone) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET SESSION TimeZone = " + SqlText.string(TimeZones.engineName(zone)));
+    }
+  }
+
+  /** Bytes of data files that had to come to this machine for it. */
+  public long bytesFetched() {
+    return files.bytesFetched();
+  }
+
+  /** What the statement has to read. */
+  public StatementPlan plan() {
+    return plan;
+  }
+
+  /** The statement, bound and planned by the engine: once, until the session is closed. */
+  PreparedStatement prepared() throws SQLException {
+    if (prepared == null) {
+      prepared = connection.prepareStatement(sql());
+    }
+    return prepared;
+  }
+
+  @Override
+  public WeirException failure(SQLException e) {
+    return failure(e, text, 0);
+  }
+
+  /**
+   * @param ran what the engine was given
+   * @param before chars that stood in front of it
+   */
+  private WeirException failure(SQLException e, EditedText ran, int before) {
+    WeirException failure =
+        DuckErrors.of(e, (at, length) -> place(ran, at - before, length), hidesValues());
+    usable &= failure.code() != ErrorCode.INTERNAL;
+    return failure;
+  }
+
+  /**
+   * After a failure of the engine itself, or one to read a file, doubts what the statement read on
+   * this machine's disks beside the data files themselves: tables in the engine's own format, which
+   * nobody reads any more, and copies of files, which are looked at again.
+   *
+   * @return whether there was any, so that the statement may well succeed without
+   */
+  public boolean doubtCopies(WeirException failure) {
+    if (failure.code() != ErrorCode.INTERNAL && failure.code() != ErrorCode.CORRUPT_DATA_FILE) {
+      return false;
+    }
+    hot.forEach(HotTables.Lease::giveUp);
+    return files.doubt() || !hot.isEmpty();
+  }
+
+  /** The statement that runs from now on, whose progress can be asked for. */
+  synchronized void running(Statement statement) {
+    run = statement instanceof DuckDBPreparedStatement duck ? duck : null;
+  }
+
+  /** Nothing runs any more. */
+  synchronized void stopped() {
+    run = null;
+  }
+
+  /** How much of what runs is done, 0 to 100, or -1 when that is not known. From any thread. */
+  public synchronized double percent() {
+    if (run == null) {
+      return -1;
+    }
+    try {
+      return run.getQueryProgress().getPercentage();
+    } catch (SQLException e) {
+      return -1;
+    }
+  }
+
+  private SourcePosition place(EditedText ran, int byteOffset, int byteLength) {
+    SourceText source = new SourceText(ran.text());
+    int start = source.charAt(byteOffset);
+    int end = source.charAt(byteOffset + byteLength);
+    int from = ran.toOriginal(start);
+    return parsed.position(from, Math.max(0, ran.toOriginal(end) - from));
+  }
+
+  private boolean hidesValues() {
+    return plan.resolution().relations().values().stream()
+        .anyMatch(
+            relation ->
+                relation.policy().getRowFiltersCount() > 0
+                    || relation.policy().getColumnMasksCount() > 0);
+  }
+
+  @Override
+  public synchronized void cancel() {
+    if (!closed) {
+      Interrupts.interrupt(connection);
+    }
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      if (closed) {
+        return;
+      }
+      // From here on nobody interrupts: what follows must not fail.
+      closed = true;
+    }
+    try {
+      try {
+        if (prepared != null) {
+          prepared.close();
+        }
+      } finally {
+        releaseClaim();
+        resetTimeZone();
+        giveBack();
+      }
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    } finally {
+      // Last: until here the engine may have had them open.
+      hot.forEach(HotTables.Lease::close);
+      files.close();
+    }
+  }
+
+  private void giveBack() throws SQLException {
+    if (views == null) {
+      engine.giveBack(connection, usable);
+    } else {
+      viewSets.release(views, usable);
+    }
+  }
+}

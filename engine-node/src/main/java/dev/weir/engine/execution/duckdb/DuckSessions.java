@@ -1,0 +1,443 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.analyzer.parse.EditedText;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.RelationResolver;
+import dev.weir.engine.analyzer.resolve.RelationSource;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.resolve.ViewColumns;
+import dev.weir.engine.planner.EnoughRows;
+import dev.weir.engine.planner.FilePlanner;
+import dev.weir.engine.planner.FileRead;
+import dev.weir.engine.planner.HotScan;
+import dev.weir.engine.planner.PlannedTable;
+import dev.weir.engine.planner.StatementColumns;
+import dev.weir.engine.planner.StatementPlan;
+import dev.weir.engine.planner.TablePredicates;
+import dev.weir.engine.planner.ZonedPredicates;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.session.SqlSession;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
+import org.jspecify.annotations.Nullable;
+
+/** Opens sessions: from a statement to a connection that sees what the statement may. */
+public final class DuckSessions implements SessionOpener {
+  /** Failures of a view's query that its tables had no part in when the view was made. */
+  private static final Set<ErrorCode> BINDING =
+      Set.of(ErrorCode.COLUMN_NOT_FOUND, ErrorCode.TYPE_MISMATCH, ErrorCode.SYNTAX_ERROR);
+
+  private final DuckEngine engine;
+  private final Function<String, ParsedStatement> parser;
+  private final RelationResolver resolver;
+  private final FilePlanner planner;
+  private final PolicyExpressions policies;
+  private final FilePlaces places;
+  private final HotTables hotTables;
+  private final OutsideTables outsideTables;
+  private final ParquetScans scans;
+  private final SchemaViewSql schemaViews;
+  private final ViewSets viewSets;
+  private volatile BiPredicate<Resolution, QueryContext> refresher = (resolution, context) -> false;
+
+  public DuckSessions(
+      DuckEngine engine,
+      Function<String, ParsedStatement> parser,
+      RelationResolver resolver,
+      FilePlanner planner,
+      PolicyExpressions policies,
+      FilePlaces places,
+      ParquetScans scans,
+      HotTables hotTables,
+      OutsideTables outsideTables,
+      EngineConfig.Caches caches) {
+    this.engine = engine;
+    this.parser = parser;
+    this.resolver = resolver;
+    this.planner = planner;
+    this.policies = policies;
+    this.places = places;
+    this.hotTables = hotTables;
+    this.outsideTables = outsideTables;
+    this.scans = scans;
+    this.schemaViews = new SchemaViewSql(engine);
+    this.viewSets = new ViewSets(engine, caches.viewSetsMax());
+  }
+
+  /**
+   * Sets the function that updates the catalog's columns of external tables, and returns whether
+   * any were stale. Not a constructor parameter, because its owner is built from these sessions.
+   */
+  public void refreshColumnsWith(BiPredicate<Resolution, QueryContext> refresher) {
+    this.refresher = refresher;
+  }
+
+  @Override
+  public SqlSession open(QueryContext context, String selectSql) {
+    ParsedStatement statement = parser.apply(selectSql);
+    DuckSession session = open(context, statement, resolve(context, statement));
+    session.claim(null);
+    return session;
+  }
+
+  @Override
+  public SqlSession openEmpty(QueryContext context, String selectSql) {
+    ParsedStatement statement = parser.apply(selectSql);
+    return openEmpty(context, statement, resolve(context, statement));
+  }
+
+  @Override
+  public String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    return scans.deletedRows(table, file, deletes);
+  }
+
+  @Override
+  public String rowFilter(TableIdentifier table, Policy policy) {
+    return policies.predicate(RelationName.parse(table.toString(), ""), policy);
+  }
+
+  /** What the names of a statement mean now, for the caller of {@code context}. */
+  public Resolution resolve(QueryContext context, ParsedStatement statement) {
+    Pin pin = Pin.at(context.request().asOf());
+    Resolution resolution =
+        resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin);
+    return resolution.readsOutside() && refresher.test(resolution, context)
+        ? resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin)
+        : resolution;
+  }
+
+  /** What they mean by what {@code source} knows. */
+  public Resolution resolve(
+      RelationSource source, QueryContext context, ParsedStatement statement) {
+    return resolver.resolve(
+        source,
+        context.caller(),
+        statement,
+        context.defaultNamespace(),
+        Pin.at(context.request().asOf()));
+  }
+
+  /** A session for a statement that was resolved. */
+  public DuckSession open(QueryContext context, ParsedStatement statement, Resolution resolution) {
+    Map<RelationKey, List<TableFilter>> filters = filters(context, resolution);
+    Map<RelationKey, PlannedTable> tables = plan(context, statement, resolution, filters);
+    Map<RelationKey, Set<Integer>> columns =
+        StatementColumns.of(
+            statement, context.defaultNamespace(), resolution, filters, policies::find);
+    if (resolution.readsOutside()) {
+      return openOutside(context, statement, resolution, filters, tables, columns);
+    }
+    Map<RelationKey, HotTables.Lease> hot = hot(tables, resolution, columns);
+    if (!hot.isEmpty()) {
+      DuckSession session = prepared(context, statement, resolution, tables, hot, filters, columns);
+      if (session != null) {
+        return session;
+      }
+    }
+    StatementPlan plan = new StatementPlan(resolution, tables, Map.of());
+    return open(context, statement, plan, filters, plan.reads(columns), List.of());
+  }
+
+  /** One that reads whole data files, and nothing that is kept of them to be fast. */
+  public DuckSession openPlain(
+      QueryContext context, ParsedStatement statement, Resolution resolution) {
+    if (resolution.readsOutside()) {
+      return open(context, statement, resolution);
+    }
+    Map<RelationKey, List<TableFilter>> filters = filters(context, resolution);
+    StatementPlan plan =
+        new StatementPlan(resolution, plan(context, statement, resolution, filters), Map.of());
+    return open(context, statement, plan, filters, plan.reads(null), List.of());
+  }
+
+  /** Over rows of databases outside, which are fetched first, and data files. */
+  private DuckSession openOutside(
+      QueryContext context,
+      ParsedStatement statement,
+      Resolution resolution,
+      Map<RelationKey, List<TableFilter>> filters,
+      Map<RelationKey, PlannedTable> tables,
+      Map<RelationKey, Set<Integer>> columns) {
+    if (!readsOutsideLists(resolution, columns)) {
+      requireBound(context, statement, resolution);
+    }
+    long enough = filters.isEmpty() ? EnoughRows.of(statement, resolution) : 0;
+    boolean none =
+        statement.mode() == Dialect.Mode.EXPLAIN
+            || statement.mode() == Dialect.Mode.EXPLAIN_PIPELINE;
+    Map<RelationKey, HotScan> scans = new LinkedHashMap<>();
+    List<HotTables.Lease> fetched = new ArrayList<>();
+    boolean done = false;
+    try {
+      for (Map.Entry<RelationKey, PlannedTable> planned : tables.entrySet()) {
+        RelationKey key = planned.getKey();
+        if (resolution.relations().get(key) instanceof ResolvedOutsideTable table) {
+          HotTables.Lease rows =
+              outsideTables.fetch(
+                  table,
+                  new OutsideTables.Wanted(
+                      columns.getOrDefault(key, Set.of()),
+                      planned.getValue().predicate(),
+                      enough,
+                      none),
+                  context.deadline());
+          fetched.add(rows);
+          scans.put(key, rows.scan());
+        }
+      }
+      done = true;
+    } finally {
+      if (!done) {
+        fetched.forEach(HotTables.Lease::close);
+      }
+    }
+    StatementPlan plan = new StatementPlan(resolution, tables, scans);
+    return open(context, statement, plan, filters, plan.reads(columns), fetched);
+  }
+
+  /** The type of such a column is certain only once its values are fetched. */
+  private static boolean readsOutsideLists(
+      Resolution resolution, Map<RelationKey, Set<Integer>> columns) {
+    return columns.entrySet().stream()
+        .anyMatch(
+            read ->
+                resolution.relations().get(read.getKey()) instanceof ResolvedOutsideTable table
+                    && table.schema().columns().stream()
+                        .anyMatch(
+                            field ->
+                                field.type().isListType()
+                                    && read.getValue().contains(field.fieldId())));
+  }
+
+  /** What is wrong with a statement is said before a database outside has to work for it. */
+  private void requireBound(
+      QueryContext context, ParsedStatement statement, Resolution resolution) {
+    if (statement.hasUnknownPivots()) {
+      return;
+    }
+    try (DuckSession empty = openEmpty(context, statement, resolution)) {
+      try {
+        var unused = empty.prepared();
+      } catch (SQLException e) {
+        throw empty.failure(e);
+      }
+    }
+  }
+
+  /** Over hot tables; null when the statement cannot be prepared over them. */
+  private @Nullable DuckSession prepared(
+      QueryContext context,
+      ParsedStatement statement,
+      Resolution resolution,
+      Map<RelationKey, PlannedTable> tables,
+      Map<RelationKey, HotTables.Lease> hot,
+      Map<RelationKey, List<TableFilter>> filters,
+      Map<RelationKey, Set<Integer>> columns) {
+    Map<RelationKey, HotScan> scans = new LinkedHashMap<>();
+    hot.forEach((key, lease) -> scans.put(key, lease.scan()));
+    StatementPlan plan = new StatementPlan(resolution, tables, scans);
+    DuckSession session =
+        open(context, statement, plan, filters, plan.reads(columns), List.copyOf(hot.values()));
+    boolean done = false;
+    try {
+      var unused = session.prepared();
+      done = true;
+      return session;
+    } catch (SQLException e) {
+      // Over all columns it says better what is wrong, or that nothing is.
+      return null;
+    } finally {
+      if (!done) {
+        session.close();
+      }
+    }
+  }
+
+  private Map<RelationKey, HotTables.Lease> hot(
+      Map<RelationKey, PlannedTable> tables,
+      Resolution resolution,
+      Map<RelationKey, Set<Integer>> columns) {
+    Map<RelationKey, HotTables.Lease> hot = new LinkedHashMap<>();
+    tables.forEach(
+        (key, planned) -> {
+          if (!planned.files().isEmpty()
+              && resolution.relations().get(key) instanceof ResolvedTable table) {
+            HotTables.Lease lease =
+                hotTables.lease(table, planned, columns.getOrDefault(key, Set.of()));
+            if (lease != null) {
+              hot.put(key, lease);
+            }
+          }
+        });
+    return hot;
+  }
+
+  /**
+   * A session whose tables have their columns and no rows: it tells what a statement would answer,
+   * and needs no data file, unless the columns of the answer are made of rows.
+   */
+  public DuckSession openEmpty(
+      QueryContext context, ParsedStatement statement, Resolution resolution) {
+    if (statement.hasUnknownPivots()) {
+      return open(context, statement, resolution);
+    }
+    Map<RelationKey, PlannedTable> tables = new LinkedHashMap<>();
+    resolution
+        .relations()
+        .forEach(
+            (key, relation) -> {
+              if (relation instanceof ResolvedTable) {
+                tables.put(key, PlannedTable.empty(Expressions.alwaysFalse()));
+              }
+            });
+    return open(
+        context,
+        statement,
+        new StatementPlan(resolution, tables, Map.of()),
+        filters(context, resolution),
+        List.of(),
+        List.of());
+  }
+
+  private static Map<RelationKey, List<TableFilter>> filters(
+      QueryContext context, Resolution resolution) {
+    return ViewSetSql.filtersOf(
+        context.request().filters(), resolution, context.defaultNamespace());
+  }
+
+  private DuckSession open(
+      QueryContext context,
+      ParsedStatement statement,
+      StatementPlan plan,
+      Map<RelationKey, List<TableFilter>> filters,
+      List<FileRead> reads,
+      List<HotTables.Lease> hot) {
+    String namespace = context.defaultNamespace();
+    Resolution resolution = plan.resolution();
+    FilePlaces.Lease files = null;
+    DuckSession session = null;
+    try {
+      plan.forEachCold(scans::findDeleted);
+      // Before the views are made, because the engine looks into the files then.
+      files = places.lease(reads, context.deadline(), context.neighbour());
+      ViewSetSql sql =
+          new ViewSetSql(plan, namespace, filters, policies, scans, schemaViews, files);
+      String template = resolution.relations().isEmpty() ? null : sql.write();
+      EditedText text = sql.pinned(statement, namespace);
+      session = connect(statement, plan, text, template, namespace, files, hot);
+      return inTimeZone(session, context);
+    } catch (WeirException e) {
+      if (files != null && e.code() == ErrorCode.CORRUPT_DATA_FILE) {
+        boolean ignored = files.doubt();
+      }
+      throw e;
+    } finally {
+      if (session == null) {
+        hot.forEach(HotTables.Lease::close);
+        if (files != null) {
+          files.close();
+        }
+      }
+    }
+  }
+
+  private static DuckSession inTimeZone(DuckSession session, QueryContext context) {
+    try {
+      session.useTimeZone(context.request().timeZone());
+      return session;
+    } catch (WeirException e) {
+      session.close();
+      throw e;
+    }
+  }
+
+  private Map<RelationKey, PlannedTable> plan(
+      QueryContext context,
+      ParsedStatement statement,
+      Resolution resolution,
+      Map<RelationKey, List<TableFilter>> filters) {
+    Map<RelationKey, Expression> predicates =
+        TablePredicates.of(
+            statement,
+            context.defaultNamespace(),
+            resolution,
+            context.request().parameters(),
+            filters,
+            policies::find);
+    ZonedPredicates.widen(predicates, resolution, context.request().timeZone());
+    Map<RelationKey, PlannedTable> tables = new LinkedHashMap<>();
+    resolution
+        .relations()
+        .forEach(
+            (key, relation) -> {
+              if (relation instanceof ResolvedTable table) {
+                tables.put(key, planner.plan(table, predicates.get(key)));
+              } else if (relation instanceof ResolvedOutsideTable) {
+                tables.put(key, PlannedTable.empty(predicates.get(key)));
+              }
+            });
+    return tables;
+  }
+
+  private DuckSession connect(
+      ParsedStatement statement,
+      StatementPlan plan,
+      EditedText text,
+      @Nullable String template,
+      String namespace,
+      FilePlaces.Lease files,
+      List<HotTables.Lease> hot) {
+    try {
+      if (template == null) {
+        return new DuckSession(
+            engine, viewSets, engine.lend(), null, statement, namespace, plan, text, files, hot);
+      }
+      boolean once = plan.hot().values().stream().anyMatch(scan -> scan.outsideSql() != null);
+      ViewSets.Lease lease = viewSets.acquire(template, namespace, once);
+      EditedText named =
+          text.replacing(statement.text().text(), ViewSetSql.DATABASE, lease.database());
+      return new DuckSession(
+          engine,
+          viewSets,
+          lease.connection(),
+          lease,
+          statement,
+          namespace,
+          plan,
+          named,
+          files,
+          hot);
+    } catch (SQLException e) {
+      WeirException failure = DuckErrors.plain(e);
+      List<ResolvedView> views = plan.resolution().views();
+      if (!views.isEmpty() && BINDING.contains(failure.code())) {
+        throw ViewColumns.outOfDate(views, String.valueOf(failure.getMessage()), e);
+      }
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.federation.Conversion;
+import dev.weir.engine.federation.OutsideColumn;
+import dev.weir.engine.federation.OutsideRows;
+import dev.weir.sql.SqlText;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.duckdb.DuckDBAppender;
+import org.jspecify.annotations.Nullable;
+
+/** Copies one column of an external table into the SQL engine. Used for one fetch by one thread. */
+final class FetchedColumn {
+  private static final int EXACT_DOUBLE_DIGITS = 15;
+  private static final Pattern NUMBER = Pattern.compile("[\\d.]+");
+  private static final long MICROS_PER_SECOND = 1_000_000;
+  private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
+
+  private final String table;
+  private final String name;
+  private final OutsideColumn source;
+  private final Conversion conversion;
+  private final BitSet dimensions = new BitSet();
+  private boolean lossy;
+
+  /**
+   * @param name in the catalog
+   */
+  FetchedColumn(String table, String name, OutsideColumn source, Conversion conversion) {
+    this.table = table;
+    this.name = name;
+    this.source = source;
+    this.conversion = conversion;
+  }
+
+  /** Its definition in the table of fetched rows. Lists are stored as JSON. */
+  String definition() {
+    return SqlText.name(name)
+        + " "
+        + (source.type().isListType() ? "VARCHAR" : SqlTypeNames.of(source.type()));
+  }
+
+  /**
+   * Its select item over that table, once all rows are read. Arrays with different numbers of
+   * dimensions have no common list type, and stay JSON text.
+   */
+  String selected() {
+    String column = SqlText.name(name);
+    if (!source.type().isListType() || dimensions.cardinality() > 1) {
+      return column;
+    }
+    String type =
+        dimensions.isEmpty()
+            ? SqlTypeNames.of(source.type())
+            : SqlTypeNames.of(source.elementType()) + "[]".repeat(dimensions.nextSetBit(0));
+    return "CAST(CAST(" + column + " AS JSON) AS " + type + ") AS " + column;
+  }
+
+  /** Reads its value of the current row. */
+  @Nullable Object read(OutsideRows rows, int index) throws SQLException {
+    if (conversion == Conversion.NONE) {
+      return rows.value(index, source.type());
+    }
+    if (!(rows.value(index, Types.StringType.get()) instanceof String text)) {
+      return null;
+    }
+    return switch (conversion) {
+      case ROUND_TO_DOUBLE -> round(text);
+      case INVALID_DATE_TO_NULL -> parseDate(text);
+      default -> countDimensions(text);
+    };
+  }
+
+  private double round(String text) {
+    double value = Double.parseDouble(text);
+    if (text.length() > EXACT_DOUBLE_DIGITS) {
+      if (Double.isInfinite(value)) {
+        throw outOfRange();
+      }
+      lossy = lossy || new BigDecimal(text).compareTo(BigDecimal.valueOf(value)) != 0;
+    }
+    return value;
+  }
+
+  private @Nullable Object parseDate(String text) {
+    if (text.isEmpty()) {
+      lossy = true;
+      return null;
+    }
+    if (!(source.type() instanceof Types.TimestampType timestamp)) {
+      return LocalDate.parse(text);
+    }
+    return timestamp.shouldAdjustToUTC()
+        ? Instant.EPOCH
+            .plusNanos(new BigDecimal(text).movePointRight(9).longValueExact())
+            .atOffset(ZoneOffset.UTC)
+        : LocalDateTime.parse(text.replace(' ', 'T'));
+  }
+
+  private String countDimensions(String json) {
+    if (!json.equals("[]")) {
+      int depth = 0;
+      while (json.charAt(depth) == '[') {
+        depth++;
+      }
+      dimensions.set(depth);
+    }
+    if (source.source().endsWith("_numeric")
+        && source.elementType().typeId() == Type.TypeID.DOUBLE) {
+      NUMBER.matcher(json).results().forEach(number -> round(number.group()));
+    }
+    return json;
+  }
+
+  /** Describes how the values read so far differ from those in the database, if they do. */
+  Optional<String> warning() {
+    String column = "The column " + name + " of " + table;
+    if (dimensions.cardinality() > 1) {
+      return Optional.of(
+          column + " has arrays with different numbers of dimensions, and is read as JSON text.");
+    }
+    if (!lossy) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        conversion != Conversion.INVALID_DATE_TO_NULL
+            ? column
+                + " has numbers that were rounded to DOUBLE, about 15 digits. For exact values, cast it to a decimal type of at most 38 digits in a view in the database."
+            : column + " has invalid dates, such as 0000-00-00, which are read as NULL.");
+  }
+
+  /**
+   * Appends a value that {@link #read} returned.
+   *
+   * @throws WeirException VALUE_ERROR if the type cannot hold the value
+   */
+  DuckDBAppender append(DuckDBAppender appender, @Nullable Object value) throws SQLException {
+    return switch (value) {
+      case null -> appender.appendNull();
+      case Boolean flag -> appender.append(flag.booleanValue());
+      case Integer whole -> appender.append(whole.intValue());
+      case Long whole -> appender.append(whole.longValue());
+      case Float real -> appender.append(real.floatValue());
+      case Double real -> appender.append(real.doubleValue());
+      case BigDecimal decimal -> appender.append(exact(decimal));
+      case String text -> appender.append(text);
+      case UUID id -> appender.append(id);
+      case LocalDate date -> appender.appendEpochDays(epochDays(date));
+      case LocalTime time ->
+          appender.appendDayMicros(
+              time.equals(LocalTime.MAX) ? MICROS_PER_DAY : time.toNanoOfDay() / 1_000);
+      case LocalDateTime time -> appender.appendEpochMicros(epochMicros(time, ZoneOffset.UTC));
+      case OffsetDateTime time ->
+          appender.appendEpochMicros(epochMicros(time.toLocalDateTime(), time.getOffset()));
+      case byte[] bytes -> appender.append(bytes);
+      default -> throw new IllegalArgumentException(value.getClass().getName());
+    };
+  }
+
+  private BigDecimal exact(BigDecimal value) {
+    Types.DecimalType type = (Types.DecimalType) source.type();
+    BigDecimal scaled = value.setScale(type.scale(), RoundingMode.DOWN);
+    if (scaled.compareTo(value) != 0 || scaled.precision() > type.precision()) {
+      throw outOfRange();
+    }
+    return scaled;
+  }
+
+  /** The engine represents infinity as the largest number, and -infinity as its negation. */
+  private int epochDays(LocalDate date) {
+    if (date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN)) {
+      return date.getYear() > 0 ? Integer.MAX_VALUE : -Integer.MAX_VALUE;
+    }
+    if (Math.abs(date.toEpochDay()) >= Integer.MAX_VALUE) {
+      throw outOfRange();
+    }
+    return (int) date.toEpochDay();
+  }
+
+  private long epochMicros(LocalDateTime time, ZoneOffset offset) {
+    if (time.equals(LocalDateTime.MAX) || time.equals(LocalDateTime.MIN)) {
+      return time.getYear() > 0 ? Long.MAX_VALUE : -Long.MAX_VALUE;
+    }
+    long seconds = time.toEpochSecond(offset);
+    if (Math.abs(seconds) >= Long.MAX_VALUE / MICROS_PER_SECOND) {
+      throw outOfRange();
+    }
+    return seconds * MICROS_PER_SECOND + time.getNano() / 1_000;
+  }
+
+  /** Without the value: the column may be masked for the caller. */
+  private WeirException outOfRange() {
+    return new WeirException(
+        ErrorCode.VALUE_ERROR,
+        "the column "
+            + name
+            + " of "
+            + table
+            + " has a value that does not fit "
+            + SqlTypeNames.of(source.type()),
+        "Exclude the row with a filter, or cast the column to text in a view in the database.");
+  }
+}

@@ -1,0 +1,126 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.Token.Kind;
+import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the SQL types of a query's parameters. The engine knows the one of {@code id = ?}, but not
+ * that of {@code ? + 1}, and it gives up at the first one that it does not know. Such a parameter
+ * gets the type that the query takes there, and the engine is asked again. Stateless.
+ */
+public final class ParameterTypes {
+  private static final String TEXT = "VARCHAR";
+  private static final String NUMBER = "DOUBLE";
+  private static final String TIME = "TIMESTAMP";
+
+  /** Each costs some looks at the statement; the others are text. */
+  private static final int GUESSES_MAX = 50;
+
+  private ParameterTypes() {}
+
+  /**
+   * @param known types by number of the parameter, from 1, that need not be found
+   * @return a type for each parameter, in order
+   */
+  public static List<String> find(
+      DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
+    Map<Integer, String> types = new HashMap<>(known);
+    List<@Nullable String> found = ask(connection, known.isEmpty() ? sql : typed(sql, types));
+    for (int guesses = 0; found.contains(null) && guesses < GUESSES_MAX; guesses++) {
+      int first = found.indexOf(null) + 1;
+      types.put(first, guess(connection, sql, first, found));
+      try {
+        found = ask(connection, typed(sql, types));
+      } catch (SQLException misguided) {
+        // The statement itself is sound; its parameters stay text.
+        break;
+      }
+    }
+    return found.stream().map(type -> type == null ? TEXT : type).toList();
+  }
+
+  /** The query with its parameters converted to these types. */
+  static String typed(String sql, Map<Integer, String> types) {
+    return replaced(
+        sql,
+        number ->
+            types.containsKey(number)
+                ? "CAST($" + number + " AS " + types.get(number) + ")"
+                : "$" + number);
+  }
+
+  /** Types by what the engine knows; null where it does not. */
+  private static List<@Nullable String> ask(DuckDBConnection connection, String sql)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      ParameterMetaData wanted = statement.getParameterMetaData();
+      List<@Nullable String> types = new ArrayList<>();
+      for (int i = 1; i <= wanted.getParameterCount(); i++) {
+        String name = wanted.getParameterTypeName(i);
+        types.add(name.equals("INVALID") || name.equalsIgnoreCase("UNKNOWN") ? null : name);
+      }
+      return types;
+    }
+  }
+
+  private static String guess(
+      DuckDBConnection connection, String sql, int parameter, List<@Nullable String> found) {
+    boolean number = takes(connection, sql, parameter, NUMBER, found);
+    boolean time = takes(connection, sql, parameter, TIME, found);
+    if (number == time && takes(connection, sql, parameter, TEXT, found)) {
+      return TEXT;
+    }
+    return number ? NUMBER : time ? TIME : TEXT;
+  }
+
+  /** Whether the query can be bound with a value of that type there. */
+  private static boolean takes(
+      DuckDBConnection connection,
+      String sql,
+      int parameter,
+      String type,
+      List<@Nullable String> found) {
+    String tried =
+        replaced(
+            sql,
+            number -> {
+              String known = number == parameter ? type : found.get(number - 1);
+              return known == null ? "NULL" : "CAST(NULL AS " + known + ")";
+            });
+    try (PreparedStatement statement = connection.prepareStatement(tried)) {
+      return statement.getMetaData() != null;
+    } catch (SQLException refused) {
+      return false;
+    }
+  }
+
+  private static String replaced(String sql, IntFunction<String> parameters) {
+    StringBuilder text = new StringBuilder();
+    int from = 0;
+    int plain = 0;
+    for (Token token : SqlLexer.tokenize(sql)) {
+      int number = 0;
+      if (token.kind() == Kind.PARAMETER && token.text().equals("?")) {
+        number = ++plain;
+      } else if (token.kind() == Kind.PARAMETER && token.text().matches(".[0-9]+")) {
+        number = Integer.parseInt(token.text().substring(1));
+      }
+      if (number > 0) {
+        text.append(sql, from, token.start()).append(parameters.apply(number));
+        from = token.end();
+      }
+    }
+    return text.append(sql, from, sql.length()).toString();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.sql.SqlText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.apache.arrow.c.ArrowArrayStream;
+import org.apache.arrow.c.Data;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.vector.ipc.ArrowReader;
+import org.apache.arrow.vector.types.pojo.ArrowType;
+import org.apache.arrow.vector.types.pojo.Field;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes rows that come in Arrow as Parquet files. It has an SQL engine of its own, which starts
+ * with the first file, so that its limits are not those of queries. Thread-safe.
+ */
+public final class RowFiles implements AutoCloseable {
+  private static final String MEMORY = "512MB";
+  private static final String THREADS = "2";
+  private static final String STREAM = "weir_rows";
+
+  private final BufferAllocator allocator;
+  private @Nullable DuckDBConnection engine;
+
+  public RowFiles(BufferAllocator allocator) {
+    this.allocator = allocator;
+  }
+
+  /**
+   * Reads {@code rows} to their end; they stay with the caller.
+   *
+   * @param file that is not there yet
+   * @throws IOException when the rows break off or the file cannot be written
+   */
+  public void write(ArrowReader rows, Path file) throws IOException {
+    List<Field> fields = rows.getVectorSchemaRoot().getSchema().getFields();
+    try (DuckDBConnection connection = connect();
+        ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator);
+        Statement statement = connection.createStatement()) {
+      Data.exportArrayStream(allocator, rows, stream);
+      connection.registerArrowStream(STREAM, stream);
+      statement.execute(
+          "COPY (SELECT *"
+              + typed(fields)
+              + " FROM "
+              + STREAM
+              + ") TO "
+              + SqlText.string(file.toString())
+              + " (FORMAT parquet)");
+    } catch (SQLException failure) {
+      throw new IOException(failure.getMessage(), failure);
+    }
+  }
+
+  /** A column in which every value is missing has no type, which files do not know. */
+  private static String typed(List<Field> fields) {
+    String columns =
+        fields.stream()
+            .filter(field -> field.getType() instanceof ArrowType.Null)
+            .map(field -> SqlText.name(field.getName()))
+            .map(name -> "CAST(" + name + " AS VARCHAR) AS " + name)
+            .collect(Collectors.joining(", "));
+    return columns.isEmpty() ? "" : " REPLACE (" + columns + ")";
+  }
+
+  private synchronized DuckDBConnection connect() throws SQLException {
+    if (engine == null) {
+      Properties settings = new Properties();
+      settings.setProperty("memory_limit", MEMORY);
+      settings.setProperty("threads", THREADS);
+      settings.setProperty("autoinstall_known_extensions", "false");
+      settings.setProperty("autoload_known_extensions", "false");
+      DuckDBConnection started =
+          (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", settings);
+      try (Statement statement = started.createStatement()) {
+        statement.execute("SET TimeZone = 'UTC'");
+      }
+      engine = started;
+    }
+    return (DuckDBConnection) engine.duplicate();
+  }
+
+  @Override
+  public synchronized void close() {
+    if (engine != null) {
+      try {
+        engine.close();
+      } catch (SQLException e) {
+        throw new IllegalStateException("closing a connection never fails", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.query.PinnedTable;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.StatementDescription;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What the statement of a session would answer, without running it. */
+public final class SessionDescription {
+  /** What every query does. */
+  public static final String KIND = "SELECT";
+
+  private SessionDescription() {}
+
+  /** As {@link #describe(DuckSession, List)}, for values of the types that are expected. */
+  public static StatementDescription describe(DuckSession session) {
+    return describe(session, List.of());
+  }
+
+  /**
+   * @param parameters values that decide of what types the columns are; empty: values of the types
+   *     that the description says
+   * @throws dev.weir.contracts.error.WeirException the statement's failure, as far as binding it
+   *     tells
+   */
+  public static StatementDescription describe(
+      DuckSession session, List<@Nullable Object> parameters) {
+    try {
+      PreparedStatement statement = session.prepared();
+      int count = statement.getParameterMetaData().getParameterCount();
+      List<String> types =
+          count == 0
+              ? List.of()
+              : ParameterTypes.find(session.connection(), session.sql(), Map.of());
+      List<String> tables = session.tables().stream().map(PinnedTable::name).toList();
+      List<ResultColumn> columns =
+          count > 0 && parameters.size() == count
+              ? columns(session, parameters)
+              : columns(session, statement, types);
+      return new StatementDescription(KIND, columns, types, tables, session.tableColumns());
+    } catch (SQLException e) {
+      throw session.failure(e);
+    }
+  }
+
+  private static List<ResultColumn> columns(
+      DuckSession session, PreparedStatement statement, List<String> types) throws SQLException {
+    ResultSetMetaData meta = statement.getMetaData();
+    if (types.isEmpty() || !isOpen(meta)) {
+      return columns(meta);
+    }
+    Map<Integer, String> byNumber = new HashMap<>();
+    for (int i = 0; i < types.size(); i++) {
+      byNumber.put(i + 1, types.get(i));
+    }
+    List<ResultColumn> untyped = columns(session, Collections.nCopies(types.size(), null));
+    String sql = ParameterTypes.typed(session.sql(), byNumber);
+    try (PreparedStatement typed = session.connection().prepareStatement(sql)) {
+      return named(columns(typed.getMetaData()), untyped);
+    } catch (SQLException misguided) {
+      return untyped;
+    }
+  }
+
+  /** A column without a name of its own is called by its text, so that has to be as it was. */
+  private static List<ResultColumn> named(List<ResultColumn> columns, List<ResultColumn> names) {
+    List<ResultColumn> named = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      named.add(new ResultColumn(names.get(i).name(), columns.get(i).type(), true));
+    }
+    return named;
+  }
+
+  /** The engine leaves the columns open when they depend on a parameter of unknown type. */
+  private static boolean isOpen(ResultSetMetaData meta) throws SQLException {
+    String type = meta.getColumnTypeName(1);
+    return meta.getColumnCount() == 1 && (type.equals("INVALID") || type.equals("UNKNOWN"));
+  }
+
+  private static List<ResultColumn> columns(DuckSession session, List<@Nullable Object> values)
+      throws SQLException {
+    String sql = "SELECT * FROM (" + session.sql().strip().replaceAll(";+$", "") + "\n) LIMIT 0";
+    try (PreparedStatement statement = session.connection().prepareStatement(sql)) {
+      ParameterBinding.bind(statement, values);
+      try (ResultSet result = statement.executeQuery()) {
+        return columns(result.getMetaData());
+      }
+    }
+  }
+
+  private static List<ResultColumn> columns(ResultSetMetaData meta) throws SQLException {
+    List<ResultColumn> columns = new ArrayList<>();
+    for (int i = 1; i <= meta.getColumnCount(); i++) {
+      columns.add(new ResultColumn(meta.getColumnName(i), meta.getColumnTypeName(i), true));
+    }
+    return columns;
+  }
+}

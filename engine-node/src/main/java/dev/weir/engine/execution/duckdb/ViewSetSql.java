@@ -1,0 +1,309 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.parse.EditedText;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import dev.weir.engine.analyzer.resolve.ViewColumns;
+import dev.weir.engine.analyzer.resolve.ViewDefinition;
+import dev.weir.engine.planner.HotScan;
+import dev.weir.engine.planner.PlannedTable;
+import dev.weir.engine.planner.StatementPlan;
+import dev.weir.sql.SqlText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * Writes the SQL that makes the views of one statement: a schema for each namespace and a view for
+ * each relation, with the columns, rows and files that the caller may see.
+ */
+final class ViewSetSql {
+  /** Stands for the database of the views until its name is known. */
+  static final String DATABASE = "\u0001";
+
+  private final StatementPlan plan;
+  private final Resolution resolution;
+  private final ViewColumns viewColumns;
+  private final String defaultNamespace;
+  private final Map<RelationKey, List<TableFilter>> filters;
+  private final PolicyExpressions policies;
+  private final ParquetScans scans;
+  private final SchemaViewSql schemaViews;
+  private final FilePlaces.Lease held;
+  private final Set<RelationKey> written = new HashSet<>();
+  private final StringBuilder sql = new StringBuilder();
+
+  ViewSetSql(
+      StatementPlan plan,
+      String defaultNamespace,
+      Map<RelationKey, List<TableFilter>> filters,
+      PolicyExpressions policies,
+      ParquetScans scans,
+      SchemaViewSql schemaViews,
+      FilePlaces.Lease held) {
+    this.plan = plan;
+    this.resolution = plan.resolution();
+    this.viewColumns = new ViewColumns(resolution);
+    this.defaultNamespace = defaultNamespace;
+    this.filters = filters;
+    this.policies = policies;
+    this.scans = scans;
+    this.schemaViews = schemaViews;
+    this.held = held;
+  }
+
+  /** All of it, with {@link #DATABASE} for the database. */
+  String write() {
+    String schemaRows = resolution.schemaRows();
+    if (schemaRows != null) {
+      sql.append(schemaViews.write(schemaRows));
+    }
+    Set<String> namespaces = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    namespaces.add(defaultNamespace);
+    resolution
+        .relations()
+        .forEach(
+            (key, relation) -> {
+              if (!(relation instanceof ResolvedSchemaView)) {
+                namespaces.add(schemaOf(key));
+              }
+            });
+    for (String namespace : namespaces) {
+      if (!namespace.equalsIgnoreCase("main")) {
+        sql.append("CREATE SCHEMA ").append(DATABASE).append('.').append(SqlText.name(namespace));
+        sql.append(";\n");
+      }
+    }
+    // In one order, whatever that of the statement's tree: equal views are made once.
+    resolution.relations().keySet().stream()
+        .sorted(Comparator.comparing(RelationKey::toString))
+        .forEach(this::writeView);
+    return sql.toString();
+  }
+
+  /** A view after those that it reads, because the engine looks into them when it makes it. */
+  private void writeView(RelationKey key) {
+    ResolvedRelation relation = resolution.relations().get(key);
+    if (!written.add(key) || relation instanceof ResolvedSchemaView) {
+      return;
+    }
+    String body =
+        switch (relation) {
+          case ResolvedTable table -> tableBody(key, table);
+          case ResolvedOutsideTable table -> outsideBody(key, table);
+          case ResolvedView view -> {
+            ViewDefinition definition = view.definition();
+            definition
+                .statement()
+                .tables()
+                .values()
+                .forEach(
+                    reference ->
+                        writeView(
+                            resolution.key(reference, definition.defaultNamespace(), view.pin())));
+            yield viewBody(view);
+          }
+          case ResolvedSchemaView view ->
+              throw new IllegalStateException(view.name() + " is made with all others");
+        };
+    sql.append("CREATE VIEW ").append(DATABASE).append('.').append(nameOf(key, relation.name()));
+    sql.append(" AS ").append(filtered(key, body)).append(";\n");
+  }
+
+  private String filtered(RelationKey key, String body) {
+    List<TableFilter> own = filters.getOrDefault(key, List.of());
+    return own.isEmpty()
+        ? body
+        : "SELECT * FROM ("
+            + body
+            + ") WHERE "
+            + own.stream().map(FilterSql::predicate).collect(Collectors.joining(" AND "));
+  }
+
+  private String tableBody(RelationKey key, ResolvedTable table) {
+    PlannedTable planned = plan.tables().get(key);
+    HotScan hot = plan.hot().get(key);
+    Map<String, String> masks = policies.masks(table.name(), table.policy());
+    List<String> columns = new ArrayList<>();
+    for (NestedField field : table.schema().columns()) {
+      if (hot != null && !hot.columns().contains(field.fieldId())) {
+        continue; // the statement does not look at it
+      }
+      String mask = masks.get(field.name());
+      String name = SqlText.name(field.name());
+      columns.add(mask == null ? name : mask + " AS " + name);
+    }
+    if (columns.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "table " + table.name() + " has no columns",
+          "Add one with ALTER TABLE.");
+    }
+    return "SELECT "
+        + String.join(", ", columns)
+        + " FROM "
+        + (planned.files().isEmpty()
+            ? noRows(table)
+            : hot != null ? hot.relation() : scans.scan(held, table, planned, planned.files()))
+        + policies.rowFilter(table.name(), table.policy());
+  }
+
+  /** Without rows where only the columns matter. */
+  private String outsideBody(RelationKey key, ResolvedOutsideTable table) {
+    HotScan fetched = plan.hot().get(key);
+    Map<String, String> masks = policies.masks(table.name(), table.policy());
+    String columns =
+        table.schema().columns().stream()
+            .filter(field -> fetched == null || fetched.columns().contains(field.fieldId()))
+            .map(
+                field -> {
+                  String mask = masks.get(field.name());
+                  return mask == null
+                      ? SqlText.name(field.name())
+                      : mask + " AS " + SqlText.name(field.name());
+                })
+            .collect(Collectors.joining(", "));
+    return "SELECT "
+        + columns
+        + " FROM "
+        + (fetched == null ? noRows(table) : fetched.relation())
+        + policies.rowFilter(table.name(), table.policy());
+  }
+
+  private static String noRows(ResolvedSource table) {
+    return table.schema().columns().stream()
+        .map(
+            field ->
+                "CAST(NULL AS "
+                    + SqlTypeNames.of(field.type())
+                    + ") AS "
+                    + SqlText.name(field.name()))
+        .collect(Collectors.joining(", ", "(SELECT ", " WHERE false)"));
+  }
+
+  private String viewBody(ResolvedView view) {
+    ViewDefinition definition = view.definition();
+    Map<String, String> masks = policies.masks(view.name(), view.policy());
+    String columns =
+        definition.columns().isEmpty()
+            ? ""
+            : definition.columns().stream()
+                .map(SqlText::name)
+                .collect(Collectors.joining(", ", " (", ")"));
+    String replaced =
+        masks.entrySet().stream()
+            .map(mask -> mask.getValue() + " AS " + SqlText.name(mask.getKey()))
+            .collect(Collectors.joining(", "));
+    return "SELECT *"
+        + (replaced.isEmpty() ? "" : " REPLACE (" + replaced + ")")
+        + " FROM ("
+        + textOf(view)
+        + "\n) AS "
+        + SqlText.name(view.name().name())
+        + columns
+        + policies.rowFilter(view.name(), view.policy());
+  }
+
+  /** The query of a view, with names that are found whatever the default schema is. */
+  private String textOf(ResolvedView view) {
+    ParsedStatement statement = view.definition().statement();
+    List<EditedText.Edit> edits = new ArrayList<>();
+    for (TableReference reference : statement.tables().values()) {
+      RelationKey key = resolution.key(reference, view.definition().defaultNamespace(), view.pin());
+      String name = DATABASE + "." + nameOf(key, resolution.relations().get(key).name());
+      String columns = viewColumns.selected(view, reference);
+      if (columns != null) {
+        name = "(SELECT " + columns + " FROM " + name + ")";
+        if (reference.alias().isEmpty()) {
+          name += " AS " + SqlText.name(reference.path().getLast());
+        }
+      }
+      edits.addAll(ReferenceEdits.of(statement.text().text(), reference, name));
+    }
+    return EditedText.of(statement.text().text(), edits).text();
+  }
+
+  /** A query's text with the names replaced that the engine would not find by itself. */
+  EditedText pinned(ParsedStatement statement, String namespace) {
+    List<EditedText.Edit> edits = new ArrayList<>(PivotValues.places(statement.text().text()));
+    for (TableReference reference : statement.tables().values()) {
+      RelationKey key = resolution.key(reference, namespace, resolution.general());
+      ResolvedRelation relation = resolution.relations().get(key);
+      boolean own = relation instanceof ResolvedSchemaView;
+      boolean clash =
+          reference.path().size() == 2 && ReservedNames.isDatabase(reference.path().getFirst());
+      boolean moved = !schemaOf(key).equals(key.name().namespace());
+      if (reference.path().size() > 2 || reference.atUnit() != null || clash || own || moved) {
+        RelationName name = relation.name();
+        edits.addAll(
+            ReferenceEdits.of(
+                statement.text().text(), reference, DATABASE + "." + nameOf(key, name)));
+      }
+    }
+    return EditedText.of(statement.text().text(), edits);
+  }
+
+  /**
+   * Two states of one table in a statement are two views; the pinned one has the pin in its name.
+   */
+  private String nameOf(RelationKey key, RelationName name) {
+    if (resolution.relations().get(key) instanceof ResolvedSchemaView) {
+      return SchemaViewSql.nameOf(name);
+    }
+    boolean general = key.pin().equals(resolution.general());
+    return SqlText.name(schemaOf(key))
+        + "."
+        + SqlText.name(general ? name.name() : name.name() + "@" + key.pin());
+  }
+
+  /** The engine ignores case, so relations whose names differ only in case need a schema each. */
+  private String schemaOf(RelationKey key) {
+    int variant = resolution.caseVariants(key.name()).indexOf(key.name());
+    return key.name().namespace() + (variant == 0 ? "" : "@" + variant);
+  }
+
+  /** Which filters of a request are about which relation. */
+  static Map<RelationKey, List<TableFilter>> filtersOf(
+      List<TableFilter> filters, Resolution resolution, String defaultNamespace) {
+    Map<RelationKey, List<TableFilter>> byRelation = new LinkedHashMap<>();
+    for (TableFilter filter : new LinkedHashSet<>(filters)) {
+      RelationName name = RelationName.parse(filter.table(), defaultNamespace);
+      List<RelationName> variants = resolution.caseVariants(name);
+      List<RelationName> targets = variants.contains(name) ? List.of(name) : variants;
+      for (Map.Entry<RelationKey, ResolvedRelation> entry : resolution.relations().entrySet()) {
+        if (targets.contains(entry.getKey().name())) {
+          if (entry.getValue() instanceof ResolvedSchemaView) {
+            throw new WeirException(
+                ErrorCode.STATEMENT_NOT_SUPPORTED,
+                "a filter of the request cannot be about " + name,
+                "Write it into the statement: WHERE ….");
+          }
+          FilterSql.requireColumn(filter, entry.getValue());
+          byRelation.computeIfAbsent(entry.getKey(), key -> new ArrayList<>()).add(filter);
+        }
+      }
+    }
+    return byRelation;
+  }
+}

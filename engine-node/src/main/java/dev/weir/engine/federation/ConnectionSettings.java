@@ -1,0 +1,111 @@
+package dev.weir.engine.federation;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a database outside is reached. It names the secret with user and password and never holds
+ * them, so it may be stored and shown.
+ *
+ * @param name first part of the names of its tables
+ * @param port null: the usual one
+ * @param database in that server
+ * @param secret with the keys {@code username} and {@code password}, perhaps {@code ca.crt}; null:
+ *     the server wants none
+ * @param properties of the driver
+ * @param schemas whose tables are there; empty: all
+ * @param connectionsMax that each node opens at once
+ * @param requireTls whether to refuse a server without TLS
+ * @param rowsMax that one query may read of one table, after what the database has filtered
+ * @param timeoutSeconds for one query of the database
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record ConnectionSettings(
+    String name,
+    DatabaseType type,
+    String host,
+    @Nullable Integer port,
+    String database,
+    @Nullable String secret,
+    Map<String, String> properties,
+    List<String> schemas,
+    int connectionsMax,
+    boolean requireTls,
+    long rowsMax,
+    int timeoutSeconds) {
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+  private static final ObjectNode DEFAULTS =
+      JSON.createObjectNode()
+          .put("connectionsMax", 4)
+          .put("requireTls", true)
+          .put("rowsMax", 10_000_000)
+          .put("timeoutSeconds", 300);
+
+  public ConnectionSettings {
+    properties = properties == null ? Map.of() : Map.copyOf(properties);
+    schemas = schemas == null ? List.of() : List.copyOf(schemas);
+  }
+
+  /**
+   * Reads what {@code CREATE CONNECTION} is given.
+   *
+   * @throws WeirException INVALID_RESOURCE
+   */
+  public static ConnectionSettings parse(String name, String json) {
+    try {
+      JsonNode given = JSON.readTree(json);
+      if (!(given instanceof ObjectNode fields)) {
+        throw invalid("the settings of a connection are a JSON object", null);
+      }
+      ObjectNode all = DEFAULTS.deepCopy();
+      all.setAll(fields);
+      all.put("name", name);
+      ConnectionSettings settings = JSON.treeToValue(all, ConnectionSettings.class);
+      ConnectionGuard.check(settings);
+      return settings;
+    } catch (JsonProcessingException e) {
+      throw invalid("the settings of the connection cannot be read: " + describe(e), null);
+    }
+  }
+
+  /** The parser's own message names Java classes, and may quote a password. */
+  private static String describe(JsonProcessingException failure) {
+    if (failure instanceof UnrecognizedPropertyException unknown) {
+      return "there is no setting " + unknown.getPropertyName();
+    }
+    if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+      return "the value of " + mapping.getPath().getFirst().getFieldName() + " is not valid";
+    }
+    return failure instanceof JsonMappingException
+        ? "a required setting is missing"
+        : "they are not valid JSON";
+  }
+
+  /** What {@link #parse} reads. */
+  public String toJson() {
+    try {
+      return JSON.writeValueAsString(this);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static WeirException invalid(String message, @Nullable Throwable cause) {
+    return new WeirException(
+        ErrorCode.INVALID_RESOURCE,
+        message,
+        "Write {\"type\": \"PostgreSQL\", \"host\": …, \"database\": …, \"secret\": …}.",
+        cause);
+  }
+}

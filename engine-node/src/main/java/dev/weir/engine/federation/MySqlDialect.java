@@ -1,0 +1,281 @@
+package dev.weir.engine.federation;
+
+import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.sql.SqlText;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Properties;
+import java.util.Set;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Driver;
+
+/** MySQL and MariaDB. What others call a schema is a database there. */
+final class MySqlDialect implements DatabaseDialect {
+  private static final int BITS_OF_LONG = 63;
+  private static final int MICROS_DIGITS = 6;
+
+  /** Exceeds the offset of every time zone. */
+  private static final Duration OFFSET_MAX = Duration.ofDays(1);
+
+  /** A type, whether it is unsigned, and the character set of a text. */
+  private static final String COLUMNS =
+      """
+      SELECT table_schema, table_name, column_name,
+        CONCAT(data_type,
+          IF(numeric_precision IS NOT NULL AND column_type LIKE '%unsigned%', ' unsigned', ''),
+          COALESCE(CONCAT(' ', character_set_name), '')),
+        numeric_precision, numeric_scale, NULLIF(column_comment, '')
+      FROM information_schema.columns
+      WHERE FIND_IN_SET('select', privileges) > 0 AND table_schema\
+      """;
+
+  private static final String ORDER = " ORDER BY table_schema, table_name, ordinal_position";
+
+  /**
+   * Without modes texts are quoted in one way and no value is an error. The server ends a
+   * connection that reads nothing for {@code net_write_timeout} seconds, 60 when not set. The time
+   * zone stays the server's, because views compute dates with it.
+   */
+  private static final String SESSION = "sql_mode='',net_write_timeout=600";
+
+  @Override
+  public int port(boolean tls) {
+    return 3306;
+  }
+
+  @Override
+  public Set<String> properties() {
+    return Set.of("tcpKeepAlive", "useCompression");
+  }
+
+  @Override
+  public Connection open(
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      throws SQLException {
+    properties.setProperty(
+        "connectTimeout", Integer.toString(OutsideDatabases.CONNECT_SECONDS * 1_000));
+    // A server can ask the driver for files of this machine, and send it to another server.
+    properties.setProperty("allowLocalInfile", "false");
+    properties.setProperty("permitRedirect", "false");
+    properties.setProperty("jdbcCompliantTruncation", "false"); // it would set a mode
+    properties.setProperty("tinyInt1isBit", "false");
+    properties.setProperty("yearIsDateType", "false");
+    properties.setProperty("forceConnectionTimeZoneToSession", "false");
+    properties.setProperty("sessionVariables", SESSION);
+    properties.setProperty("initSql", "SET SESSION TRANSACTION READ ONLY");
+    if (authority != null) {
+      properties.setProperty("sslMode", "verify-full");
+      properties.setProperty("serverSslCert", authority.toString());
+    } else if (settings.requireTls()) {
+      properties.setProperty("sslMode", "trust");
+    } else {
+      properties.setProperty("sslMode", "disable");
+      properties.setProperty("allowPublicKeyRetrieval", "true"); // for passwords of MySQL 8
+    }
+    Configuration server = Configuration.parse("jdbc:mariadb://" + address + "/", properties);
+    // Not in the URL, where a name could bring options of its own.
+    return Driver.connect(server.toBuilder().database(settings.database()).build());
+  }
+
+  /** Of the database that the connection names, unless it names schemas. */
+  @Override
+  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+    if (only != null) {
+      return new OutsideQuery(
+          COLUMNS + " = ? AND table_name = ?" + ORDER, List.of(only.schema(), only.table()));
+    }
+    String wanted =
+        settings.schemas().isEmpty()
+            ? " = DATABASE()"
+            : " NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')";
+    return new OutsideQuery(COLUMNS + wanted + ORDER, List.of());
+  }
+
+  @Override
+  public Type type(String type, int precision, int scale, int id) {
+    boolean unsigned = type.endsWith(" unsigned");
+    return switch (word(type)) {
+      case "bit" ->
+          precision == 1
+              ? Types.BooleanType.get()
+              : precision <= BITS_OF_LONG ? Types.LongType.get() : Types.DecimalType.of(20, 0);
+      case "tinyint", "smallint", "mediumint", "year" -> Types.IntegerType.get();
+      case "int" -> unsigned ? Types.LongType.get() : Types.IntegerType.get();
+      case "bigint" -> unsigned ? Types.DecimalType.of(20, 0) : Types.LongType.get();
+      case "float" -> Types.FloatType.get();
+      case "double" -> Types.DoubleType.get();
+      case "decimal" -> DatabaseDialect.decimal(precision, scale);
+      case "date" -> Types.DateType.get();
+      case "datetime" -> Types.TimestampType.withoutZone();
+      case "timestamp" -> Types.TimestampType.withZone();
+      case "uuid" -> Types.UUIDType.get();
+      case "binary", "varbinary", "tinyblob", "blob", "mediumblob", "longblob", "vector" ->
+          Types.BinaryType.get();
+      default -> Types.StringType.get();
+    };
+  }
+
+  private static String word(String type) {
+    int space = type.indexOf(' ');
+    return space < 0 ? type : type.substring(0, space);
+  }
+
+  @Override
+  public String quote(String name) {
+    return SqlText.mySqlName(name);
+  }
+
+  @Override
+  public String read(OutsideColumn column) {
+    String name = quote(column.name());
+    return switch (word(column.source())) {
+      // As they are, floats come with six digits.
+      case "float" -> number(name, "0e0");
+      case "decimal" -> column.type().typeId() == Type.TypeID.DOUBLE ? number(name, "0e0") : name;
+      case "bit" -> column.type().typeId() == Type.TypeID.BOOLEAN ? name : number(name, "0");
+      // There are days that no calendar has, such as 2024-00-00.
+      case "date", "datetime" ->
+          "IF(DAYOFMONTH(%1$s) BETWEEN 1 AND DAYOFMONTH(LAST_DAY(%1$s)), %1$s, NULL)"
+              .formatted(name);
+      // Local times are ambiguous when daylight saving time ends. 0 is 0000-00-00.
+      case "timestamp" -> "NULLIF(UNIX_TIMESTAMP(" + name + "), 0)";
+      case "geometry",
+          "point",
+          "linestring",
+          "polygon",
+          "multipoint",
+          "multilinestring",
+          "multipolygon",
+          "geometrycollection",
+          "geomcollection" ->
+          "ST_AsText(" + name + ")";
+      default ->
+          column.type().typeId() == Type.TypeID.STRING && charset(column).isEmpty()
+              ? "CAST(" + name + " AS CHAR)"
+              : name;
+    };
+  }
+
+  @Override
+  public Conversion conversion(OutsideColumn column) {
+    return switch (word(column.source())) {
+      case "date", "datetime", "timestamp" -> Conversion.INVALID_DATE_TO_NULL;
+      case "decimal" ->
+          column.type().typeId() == Type.TypeID.DOUBLE
+              ? Conversion.ROUND_TO_DOUBLE
+              : Conversion.NONE;
+      default -> Conversion.NONE;
+    };
+  }
+
+  @Override
+  public String fetched(OutsideColumn column) {
+    String name = quote(column.name());
+    return switch (conversion(column)) {
+      case ROUND_TO_DOUBLE -> name;
+      case INVALID_DATE_TO_NULL ->
+          "COALESCE(CAST(" + read(column) + " AS CHAR), LEFT(" + name + ", 0))";
+      default -> read(column);
+    };
+  }
+
+  private static String number(String name, String zero) {
+    return "(" + name + " + " + zero + ")";
+  }
+
+  private static String charset(OutsideColumn text) {
+    int space = text.source().indexOf(' ');
+    return space < 0 ? "" : text.source().substring(space + 1);
+  }
+
+  @Override
+  public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
+    return switch (column.type().typeId()) {
+      // Most collations find more than the same bytes, never less.
+      case STRING ->
+          how.isOrder()
+              ? "CAST(CONVERT(" + read(column) + " USING utf8mb4) AS BINARY)"
+              : values.stream().allMatch(value -> has(charset(column), value.toString()))
+                  ? read(column)
+                  : "CONVERT(" + read(column) + " USING utf8mb4)";
+      case UUID -> how == Comparison.EQUAL ? read(column) : null; // ordered otherwise
+      // A year would be compared with 70 as with 1970.
+      case INTEGER ->
+          column.source().equals("year") ? number(quote(column.name()), "0") : read(column);
+      case FLOAT, DATE -> quote(column.name());
+      case TIMESTAMP ->
+          DatabaseDialect.isInstant(column.type()) ? read(column) : quote(column.name());
+      default -> read(column);
+    };
+  }
+
+  /** Bounds in local time, wide enough for any time zone of the session. */
+  @Override
+  public @Nullable OutsideQuery indexRange(
+      OutsideColumn column, Comparison how, Collection<?> values) {
+    if (!DatabaseDialect.isInstant(column.type())) {
+      return null;
+    }
+    LongSummaryStatistics micros = values.stream().mapToLong(Long.class::cast).summaryStatistics();
+    LocalDateTime from = utc(micros.getMin()).minus(OFFSET_MAX);
+    LocalDateTime to = utc(micros.getMax()).plus(OFFSET_MAX);
+    if (from.getYear() < 1970 || to.getYear() > 2037) {
+      return null; // beyond the range of TIMESTAMP
+    }
+    String name = quote(column.name());
+    return switch (how) {
+      case LESS -> new OutsideQuery(name + " <= ?", List.of(to));
+      case GREATER -> new OutsideQuery(name + " >= ?", List.of(from));
+      default -> new OutsideQuery(name + " BETWEEN ? AND ?", List.of(from, to));
+    };
+  }
+
+  private static LocalDateTime utc(long micros) {
+    return LocalDateTime.ofInstant(Instant.EPOCH.plus(micros, ChronoUnit.MICROS), ZoneOffset.UTC);
+  }
+
+  /** Whether a character set surely has all letters; with others a comparison is an error. */
+  private static boolean has(String charset, String text) {
+    return switch (charset) {
+      case "", "utf8mb4" -> true;
+      case "utf8", "utf8mb3" ->
+          text.chars().noneMatch(letter -> Character.isSurrogate((char) letter));
+      default -> StandardCharsets.US_ASCII.newEncoder().canEncode(text);
+    };
+  }
+
+  /** An instant is compared and read as seconds since the epoch. */
+  @Override
+  public Object parameter(Object value, Type type) {
+    Object parameter = DatabaseDialect.super.parameter(value, type);
+    return switch (parameter) {
+      case OffsetDateTime _ -> BigDecimal.valueOf((Long) value, MICROS_DIGITS);
+      case Float real -> real.doubleValue(); // 0.1 would be a decimal there, which no float equals
+      default -> parameter;
+    };
+  }
+
+  @Override
+  public String state(SQLException failure) {
+    return switch (failure.getErrorCode()) {
+      case 1044, 1142, 1143 -> "42501"; // denied: a database, a table, a column
+      case 1317, 1969, 3024 -> "57014"; // interrupted, and two limits of time
+      default -> DatabaseDialect.super.state(failure);
+    };
+  }
+}

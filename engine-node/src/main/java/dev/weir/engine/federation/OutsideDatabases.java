@@ -1,0 +1,197 @@
+package dev.weir.engine.federation;
+
+import dev.weir.contracts.config.SecretFolder;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Asks databases outside. Each call has a thread and a connection of its own, so that whoever waits
+ * for a database that hangs can stop waiting; a connection has only so many of them. Thread-safe.
+ */
+public final class OutsideDatabases {
+  /** For the way to a server and its greeting. */
+  static final int CONNECT_SECONDS = 10;
+
+  private final SecretFolder secrets;
+  private final Map<String, Places> places = new ConcurrentHashMap<>();
+  private final Executor threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("outside-", 0).factory());
+
+  /** Connections that may be open at once. */
+  private record Places(int max, Semaphore free) {}
+
+  /** What is done with a connection. */
+  @FunctionalInterface
+  public interface Work<T> {
+    /** Called by a thread of its own. */
+    T run(OutsideSession session) throws SQLException;
+  }
+
+  /**
+   * @param secrets with the users and passwords that connections name
+   */
+  public OutsideDatabases(Path secrets) {
+    this.secrets = new SecretFolder(secrets);
+  }
+
+  /**
+   * Does {@code work} with a new connection.
+   *
+   * @param deadline after which nobody waits any more; the connection's own limit may be earlier
+   * @param late what is done with a result that comes when nobody waits any more
+   * @throws WeirException UNAVAILABLE with the reason, DEADLINE_EXCEEDED, CANCELLED when the thread
+   *     is interrupted, TABLE_NOT_FOUND, COLUMN_NOT_FOUND, PERMISSION_DENIED, and what the work
+   *     throws
+   */
+  public <T> T call(ConnectionSettings settings, Instant deadline, Work<T> work, Consumer<T> late) {
+    long millis =
+        Math.min(
+            Duration.between(Instant.now(), deadline).toMillis(),
+            Duration.ofSeconds(settings.timeoutSeconds()).toMillis());
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    Places own =
+        places.compute(
+            settings.name(),
+            (name, known) ->
+                known != null && known.max() == settings.connectionsMax()
+                    ? known
+                    : new Places(
+                        settings.connectionsMax(), new Semaphore(settings.connectionsMax(), true)));
+    OutsideSession session = new OutsideSession();
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    try {
+      if (!own.free().tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        throw OutsideFailures.busy(settings);
+      }
+      threads.execute(() -> run(settings, session, work, answer, own.free()));
+      return answer.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof WeirException coded
+          ? coded
+          : new WeirException(
+              ErrorCode.INTERNAL,
+              "reading over the connection " + settings.name() + " failed inside of Weir",
+              null,
+              e);
+    } catch (TimeoutException e) {
+      leave(session, answer, late);
+      throw OutsideFailures.late(settings, millis);
+    } catch (InterruptedException e) {
+      leave(session, answer, late);
+      throw new WeirException(ErrorCode.CANCELLED, "reading was interrupted", null, e);
+    }
+  }
+
+  private <T> void leave(OutsideSession session, CompletableFuture<T> answer, Consumer<T> late) {
+    session.stop(threads);
+    var unused =
+        answer.whenComplete(
+            (result, failure) -> {
+              if (failure == null) {
+                late.accept(result);
+              }
+            });
+  }
+
+  private <T> void run(
+      ConnectionSettings settings,
+      OutsideSession session,
+      Work<T> work,
+      CompletableFuture<T> answer,
+      Semaphore place) {
+    Properties properties = new Properties();
+    try (session) {
+      open(settings, session, properties);
+      answer.complete(work.run(session));
+    } catch (SQLException e) {
+      answer.completeExceptionally(OutsideFailures.of(settings, e, properties));
+    } catch (Throwable e) {
+      answer.completeExceptionally(e);
+    } finally {
+      place.release();
+    }
+  }
+
+  private void open(ConnectionSettings settings, OutsideSession session, Properties properties)
+      throws SQLException {
+    properties.putAll(settings.properties());
+    Path authority = null;
+    String secret = settings.secret();
+    if (secret != null) {
+      properties.setProperty("user", secret(settings, secret, "username"));
+      properties.setProperty("password", secret(settings, secret, "password"));
+      authority = secrets.path(secret, "ca.crt").orElse(null);
+      requireOwnHost(settings, secrets.list(secret, "host"));
+    }
+    requireOpen(settings.host());
+    String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
+    Integer port = settings.port();
+    DatabaseDialect dialect = settings.type().dialect();
+    String address = host + ":" + (port == null ? dialect.port(settings.requireTls()) : port);
+    session.use(dialect.open(settings, address, properties, authority));
+  }
+
+  private String secret(ConnectionSettings settings, String secret, String key) {
+    return secrets
+        .find(secret, key)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.UNAVAILABLE,
+                    "the secret "
+                        + secret
+                        + " of the connection "
+                        + settings.name()
+                        + " has no "
+                        + key
+                        + " here",
+                    "on a laptop write it into the file "
+                        + secret
+                        + "/"
+                        + key
+                        + " of the folder secrets in the data folder; in a cluster it comes from"
+                        + " the Secret within two minutes."));
+  }
+
+  /** A secret that says whose it is goes to nobody else, whatever has become of the settings. */
+  private static void requireOwnHost(ConnectionSettings settings, List<String> hosts) {
+    if (!hosts.isEmpty() && hosts.stream().noneMatch(settings.host()::equalsIgnoreCase)) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "the secret of the connection " + settings.name() + " is for another host",
+          "Change its key host together with the connection.");
+    }
+  }
+
+  /** Drivers ask for the address again, and get the same answer: the JVM remembers it. */
+  private static void requireOpen(String host) {
+    try {
+      for (InetAddress address : InetAddress.getAllByName(host)) {
+        ConnectionGuard.check(host, address);
+      }
+    } catch (UnknownHostException e) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "there is no host " + host,
+          "Check the name, and whether this machine can look it up.");
+    }
+  }
+}

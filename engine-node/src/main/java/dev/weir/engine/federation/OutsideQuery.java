@@ -1,0 +1,207 @@
+package dev.weir.engine.federation;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.federation.DatabaseDialect.Comparison;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.exceptions.ValidationException;
+import org.apache.iceberg.expressions.Binder;
+import org.apache.iceberg.expressions.BoundReference;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.ExpressionVisitors;
+import org.apache.iceberg.expressions.ExpressionVisitors.BoundExpressionVisitor;
+import org.apache.iceberg.expressions.Literal;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a database outside is asked for one table: some columns, and the rows that a condition does
+ * not rule out. The SQL engine applies the condition itself, so it may only be left out or be wider
+ * here, never stricter.
+ *
+ * @param parameters values of the question marks
+ */
+public record OutsideQuery(String sql, List<Object> parameters) {
+
+  /**
+   * Writes it. Pure.
+   *
+   * @param settings of the connection
+   * @param columns that are wanted, at least one
+   * @param condition by names of the table's columns
+   * @param limit rows that are enough; 0: all
+   */
+  public static OutsideQuery of(
+      ConnectionSettings settings,
+      ResolvedOutsideTable table,
+      List<NestedField> columns,
+      Expression condition,
+      long limit) {
+    DatabaseDialect dialect = settings.type().dialect();
+    Map<Integer, OutsideColumn> all = OutsideColumn.of(table);
+    Condition where = condition(new Writer(dialect, all), table.schema(), condition);
+    String sql =
+        columns.stream()
+            .map(column -> dialect.fetched(all.get(column.fieldId())))
+            .collect(Collectors.joining(", ", "SELECT ", " FROM "));
+    sql += dialect.quote(table.outsideSchema()) + "." + dialect.quote(table.name().name());
+    if (where != null) {
+      sql += " WHERE " + where.sql();
+    }
+    if (limit > 0) {
+      sql += " LIMIT " + limit;
+    }
+    return new OutsideQuery(sql, where == null ? List.of() : where.parameters());
+  }
+
+  private static @Nullable Condition condition(
+      Writer writer, Schema schema, Expression expression) {
+    Expression bound;
+    try {
+      bound = Binder.bind(schema.asStruct(), expression, true);
+    } catch (ValidationException | IllegalArgumentException notComparable) {
+      return null; // what is wrong with it the SQL engine says
+    }
+    return ExpressionVisitors.visit(bound, writer);
+  }
+
+  /** A condition with its values; null in place of one: nothing is known, every row may count. */
+  private record Condition(String sql, List<Object> parameters) {
+
+    Condition with(String operator, Condition other) {
+      List<Object> all = new ArrayList<>(parameters);
+      all.addAll(other.parameters);
+      return new Condition("(" + sql + operator + other.sql + ")", List.copyOf(all));
+    }
+  }
+
+  private static final class Writer extends BoundExpressionVisitor<@Nullable Condition> {
+    private final DatabaseDialect dialect;
+    private final Map<Integer, OutsideColumn> columns;
+
+    Writer(DatabaseDialect dialect, Map<Integer, OutsideColumn> columns) {
+      this.dialect = dialect;
+      this.columns = columns;
+    }
+
+    @Override
+    public @Nullable Condition alwaysTrue() {
+      return null;
+    }
+
+    @Override
+    public Condition alwaysFalse() {
+      return new Condition("1 = 0", List.of());
+    }
+
+    @Override
+    public @Nullable Condition not(@Nullable Condition result) {
+      return null; // of something wider it would be stricter
+    }
+
+    @Override
+    public @Nullable Condition and(@Nullable Condition left, @Nullable Condition right) {
+      return left == null ? right : right == null ? left : left.with(" AND ", right);
+    }
+
+    @Override
+    public @Nullable Condition or(@Nullable Condition left, @Nullable Condition right) {
+      return left == null || right == null ? null : left.with(" OR ", right);
+    }
+
+    @Override
+    public <T> Condition isNull(BoundReference<T> column) {
+      return new Condition(dialect.read(column(column)) + " IS NULL", List.of());
+    }
+
+    @Override
+    public <T> Condition notNull(BoundReference<T> column) {
+      OutsideColumn source = column(column);
+      // In PostgreSQL, IS NOT NULL is false for a composite value that has a NULL field.
+      boolean text = source.type().typeId() == Type.TypeID.STRING;
+      String value = text ? dialect.read(source) : dialect.quote(source.name());
+      return new Condition(value + " IS NOT NULL", List.of());
+    }
+
+    @Override
+    public <T> @Nullable Condition eq(BoundReference<T> column, Literal<T> value) {
+      return compared(column, Comparison.EQUAL, " = ?", Set.of(value.value()));
+    }
+
+    @Override
+    public <T> @Nullable Condition in(BoundReference<T> column, Set<T> values) {
+      String marks = String.join(", ", Collections.nCopies(values.size(), "?"));
+      return compared(column, Comparison.EQUAL, " IN (" + marks + ")", values);
+    }
+
+    @Override
+    public <T> @Nullable Condition lt(BoundReference<T> column, Literal<T> value) {
+      return compared(column, Comparison.LESS, " < ?", Set.of(value.value()));
+    }
+
+    @Override
+    public <T> @Nullable Condition ltEq(BoundReference<T> column, Literal<T> value) {
+      return compared(column, Comparison.LESS, " <= ?", Set.of(value.value()));
+    }
+
+    @Override
+    public <T> @Nullable Condition gt(BoundReference<T> column, Literal<T> value) {
+      return compared(column, Comparison.GREATER, " > ?", Set.of(value.value()));
+    }
+
+    @Override
+    public <T> @Nullable Condition gtEq(BoundReference<T> column, Literal<T> value) {
+      return compared(column, Comparison.GREATER, " >= ?", Set.of(value.value()));
+    }
+
+    @Override
+    public <T> @Nullable Condition startsWith(BoundReference<T> column, Literal<T> value) {
+      String pattern = value.value().toString().replaceAll("[%_|]", "|$0") + "%";
+      return compared(column, Comparison.PREFIX, " LIKE ? ESCAPE '|'", Set.of(pattern));
+    }
+
+    @Override
+    public <T> @Nullable Condition notEq(BoundReference<T> column, Literal<T> value) {
+      return null;
+    }
+
+    @Override
+    public <T> @Nullable Condition notIn(BoundReference<T> column, Set<T> values) {
+      return null;
+    }
+
+    @Override
+    public <T> @Nullable Condition notStartsWith(BoundReference<T> column, Literal<T> value) {
+      return null;
+    }
+
+    private @Nullable Condition compared(
+        BoundReference<?> reference, Comparison how, String comparison, Set<?> values) {
+      OutsideColumn column = column(reference);
+      String compared = dialect.compared(column, how, values);
+      Function<Object, Object> convert = value -> dialect.parameter(value, column.type());
+      if (compared == null) {
+        return null;
+      }
+      Condition exact =
+          new Condition(
+              compared + comparison.replace("?", dialect.placeholder(column, how, values)),
+              values.stream().map(convert).toList());
+      OutsideQuery range = dialect.indexRange(column, how, values);
+      return range == null
+          ? exact
+          : new Condition(range.sql(), range.parameters()).with(" AND ", exact);
+    }
+
+    private OutsideColumn column(BoundReference<?> reference) {
+      return columns.get(reference.fieldId());
+    }
+  }
+}

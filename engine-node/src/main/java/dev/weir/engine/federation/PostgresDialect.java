@@ -1,0 +1,266 @@
+package dev.weir.engine.federation;
+
+import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.sql.SqlText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collection;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+
+/** PostgreSQL, and what speaks its protocol and has its catalog. */
+final class PostgresDialect implements DatabaseDialect {
+  /** Money is a 64-bit integer. */
+  private static final int MONEY_DIGITS = 19;
+
+  /** Separates the field ids of nested lists; a table has at most 1,600 columns. */
+  private static final int NESTED_ID_STEP = 10_000;
+
+  /** States of failures: not supported, and a syntax error. */
+  private static final Set<String> NO_COPY = Set.of("0A000", "42601");
+
+  /**
+   * A domain counts as its base type, and partitions are read through their parent. A type has one
+   * underscore for each declared array dimension, and a user-defined one is qualified, so that it
+   * cannot be taken for a built-in type. The scale is a signed number of 11 bits.
+   */
+  private static final String COLUMNS =
+      """
+      SELECT n.nspname, c.relname, a.attname,
+        CASE WHEN e.oid = t.oid THEN '' ELSE repeat('_', least(greatest(a.attndims, 1), 6)) END
+          || CASE s.nspname WHEN 'pg_catalog' THEN '' ELSE 'user.' END || e.typname,
+        CASE WHEN e.typname = 'numeric' AND m.typmod >= 4 THEN ((m.typmod - 4) >> 16) & 65535 END,
+        CASE WHEN e.typname = 'numeric' AND m.typmod >= 4
+          THEN ((m.typmod - 4) & 1023) - ((m.typmod - 4) & 1024) END,
+        col_description(c.oid, a.attnum)
+      FROM pg_catalog.pg_class c
+      JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
+      JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+      JOIN pg_catalog.pg_type o ON o.oid = a.atttypid
+      JOIN pg_catalog.pg_type t ON t.oid = CASE o.typtype WHEN 'd' THEN o.typbasetype ELSE o.oid END
+      JOIN pg_catalog.pg_type e
+        ON e.oid = CASE WHEN left(t.typname, 1) = '_' AND t.typelem <> 0 THEN t.typelem ELSE t.oid END
+      JOIN pg_catalog.pg_namespace s ON s.oid = e.typnamespace
+      CROSS JOIN LATERAL (
+        SELECT CASE o.typtype WHEN 'd' THEN o.typtypmod ELSE a.atttypmod END AS typmod) m
+      WHERE c.relkind IN ('r', 'v', 'm', 'f', 'p') AND NOT c.relispartition
+        AND n.nspname <> 'information_schema' AND n.nspname NOT LIKE 'pg\\_%'
+        AND has_schema_privilege(n.oid, 'USAGE')
+        AND has_column_privilege(c.oid, a.attnum, 'SELECT')""";
+
+  private static final String ORDER = " ORDER BY n.nspname, c.relname, a.attnum";
+
+  @Override
+  public int port(boolean tls) {
+    return 5432;
+  }
+
+  @Override
+  public Set<String> properties() {
+    return Set.of("ApplicationName", "prepareThreshold", "tcpKeepAlive");
+  }
+
+  @Override
+  public Connection open(
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      throws SQLException {
+    String seconds = Integer.toString(OutsideDatabases.CONNECT_SECONDS);
+    properties.putIfAbsent("ApplicationName", "weir");
+    properties.setProperty("connectTimeout", seconds);
+    properties.setProperty("loginTimeout", seconds);
+    properties.setProperty("cancelSignalTimeout", seconds);
+    properties.setProperty("readOnly", "true");
+    properties.setProperty("socketFactory", PostgresSockets.Plain.class.getName());
+    properties.setProperty("sslfactory", PostgresSockets.Tls.class.getName());
+    if (authority != null) {
+      properties.setProperty("sslmode", "verify-full");
+      properties.setProperty("sslrootcert", authority.toString());
+    } else {
+      properties.setProperty("sslmode", settings.requireTls() ? "require" : "prefer");
+    }
+    String database = URLEncoder.encode(settings.database(), StandardCharsets.UTF_8);
+    Connection connection =
+        new Driver().connect("jdbc:postgresql://" + address + "/" + database, properties);
+    // Rows come piece by piece only inside of a transaction.
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  @Override
+  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+    return only == null
+        ? new OutsideQuery(COLUMNS + ORDER, List.of())
+        : new OutsideQuery(
+            COLUMNS + " AND n.nspname = ? AND c.relname = ?" + ORDER,
+            List.of(only.schema(), only.table()));
+  }
+
+  /** The scale of money depends on the database's lc_monetary. */
+  @Override
+  public int scale(OutsideSession session, String type, int declared) throws SQLException {
+    if (!element(type).equals("money")) {
+      return declared;
+    }
+    try (ResultSet rows =
+        session.query(new OutsideQuery("SELECT scale(1::money::numeric)", List.of()))) {
+      return rows.next() ? rows.getInt(1) : declared;
+    }
+  }
+
+  private static String element(String type) {
+    return type.replaceFirst("^_+", "");
+  }
+
+  @Override
+  public Type type(String type, int precision, int scale, int id) {
+    if (type.startsWith("_")) {
+      return switch (type(element(type), precision, scale, id).typeId()) {
+        case BOOLEAN, INTEGER, LONG, FLOAT, DOUBLE, DECIMAL, STRING, UUID, DATE ->
+            Types.ListType.ofOptional(
+                id, type(type.substring(1), precision, scale, id + NESTED_ID_STEP));
+        default -> Types.StringType.get();
+      };
+    }
+    return switch (type) {
+      case "bool" -> Types.BooleanType.get();
+      case "int2", "int4" -> Types.IntegerType.get();
+      case "int8" -> Types.LongType.get();
+      case "float4" -> Types.FloatType.get();
+      case "float8" -> Types.DoubleType.get();
+      // The scale can be negative or larger than the precision.
+      case "numeric" ->
+          precision == 0
+              ? Types.DoubleType.get()
+              : DatabaseDialect.decimal(
+                  Math.max(precision - Math.min(scale, 0), scale), Math.max(scale, 0));
+      case "money" -> Types.DecimalType.of(MONEY_DIGITS, scale);
+      case "date" -> Types.DateType.get();
+      case "time" -> Types.TimeType.get();
+      case "timestamp" -> Types.TimestampType.withoutZone();
+      case "timestamptz" -> Types.TimestampType.withZone();
+      case "uuid" -> Types.UUIDType.get();
+      case "bytea" -> Types.BinaryType.get();
+      default -> Types.StringType.get();
+    };
+  }
+
+  @Override
+  public String quote(String name) {
+    return SqlText.name(name);
+  }
+
+  /** The cast fixes the binary format. The caller verifies that the column still has that type. */
+  @Override
+  public String read(OutsideColumn column) {
+    String name = quote(column.name());
+    return switch (column.type().typeId()) {
+      case BOOLEAN -> name + "::bool";
+      case INTEGER -> name + "::int4";
+      case LONG -> name + "::int8";
+      case FLOAT -> name + "::float4";
+      case DOUBLE -> name + "::float8";
+      case DECIMAL -> name + "::numeric";
+      case DATE -> name + "::date";
+      case TIME -> name + "::time";
+      case TIMESTAMP ->
+          name + (DatabaseDialect.isInstant(column.type()) ? "::timestamptz" : "::timestamp");
+      case UUID -> name + "::uuid";
+      case BINARY -> name + "::bytea";
+      case LIST -> readList(name, column.elementType());
+      default -> name + "::text";
+    };
+  }
+
+  private static String readList(String name, Type element) {
+    return switch (element.typeId()) {
+      // As strings, because the SQL engine parses JSON numbers as doubles.
+      case DECIMAL -> "array_to_json(" + name + "::numeric[]::text[])::text";
+      case DATE -> "replace(array_to_json(" + name + ")::text, ' BC', ' (BC)')";
+      default -> "array_to_json(" + name + ")::text";
+    };
+  }
+
+  @Override
+  public Conversion conversion(OutsideColumn column) {
+    // Declared dimensions are not enforced. JSON elements have brackets of their own.
+    if (column.type().isListType() && !element(column.source()).startsWith("json")) {
+      return Conversion.VARIABLE_DIMENSIONS;
+    }
+    return column.type().typeId() == Type.TypeID.DOUBLE && column.source().equals("numeric")
+        ? Conversion.ROUND_TO_DOUBLE
+        : Conversion.NONE;
+  }
+
+  @Override
+  public String fetched(OutsideColumn column) {
+    return conversion(column) == Conversion.ROUND_TO_DOUBLE
+        ? quote(column.name()) + "::text"
+        : read(column);
+  }
+
+  @Override
+  public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
+    if (values.stream().anyMatch(value -> value.toString().indexOf('\0') >= 0)) {
+      return null; // no text has this letter, and no query may
+    }
+    return switch (column.type().typeId()) {
+      case STRING ->
+          dependsOnEncoding(column, how, values)
+              ? utf8(read(column))
+              : read(column) + (how == Comparison.EQUAL ? "" : " COLLATE \"C\"");
+      case DECIMAL -> column.source().equals("money") ? read(column) : quote(column.name());
+      case DOUBLE -> read(column);
+      case UUID -> how == Comparison.EQUAL ? quote(column.name()) : null; // ordered otherwise
+      default -> quote(column.name());
+    };
+  }
+
+  @Override
+  public String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
+    return dependsOnEncoding(column, how, values) ? utf8("?") : "?";
+  }
+
+  /** Beyond ASCII, the byte order of the database's encoding can differ from that of UTF-8. */
+  private static boolean dependsOnEncoding(
+      OutsideColumn column, Comparison how, Collection<?> values) {
+    return column.type().typeId() == Type.TypeID.STRING
+        && how.isOrder()
+        && !values.stream()
+            .allMatch(value -> StandardCharsets.US_ASCII.newEncoder().canEncode(value.toString()));
+  }
+
+  private static String utf8(String text) {
+    return "convert_to(" + text + ", 'UTF8')";
+  }
+
+  /** By a copy; where only the protocol is PostgreSQL's there may be none, and a cursor does. */
+  @Override
+  public OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
+    PGConnection server = session.connection().unwrap(PGConnection.class);
+    // Before COPY the driver would begin a read-write transaction, despite its readOnly property.
+    try (Statement begin = session.connection().createStatement()) {
+      begin.execute("SET TRANSACTION READ ONLY");
+    }
+    session.cancelBy(server::cancelQuery);
+    try {
+      return new PostgresCopy(server.getCopyAPI().copyOut(PostgresCopy.statement(query)));
+    } catch (SQLException e) {
+      if (!NO_COPY.contains(state(e))) {
+        throw e;
+      }
+      session.connection().rollback();
+      return DatabaseDialect.super.rows(session, query);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.weir.engine.federation;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Properties;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.ssl.LibPQFactory;
+
+/**
+ * Socket factories that remove {@code TimeZone} from the PostgreSQL startup message, so that the
+ * session has the time zone of its role, database or server, as in psql.
+ *
+ * <p>The driver always sends the JVM's zone and has no option to omit it. The server then discards
+ * its own value, and only a superuser could look it up in the configuration file. The driver loads
+ * the factories by name, so they are public.
+ */
+public final class PostgresSockets {
+  private static final int HEADER_BYTES = 8;
+  private static final int PROTOCOL_MAJOR_VERSION = 3;
+
+  private PostgresSockets() {}
+
+  /** For connections without TLS, and for the socket below TLS. */
+  public static final class Plain extends SocketFactory {
+    @Override
+    public Socket createSocket() {
+      return new Socket() {
+        @Override
+        public OutputStream getOutputStream() throws IOException {
+          return new StartupFilter(super.getOutputStream());
+        }
+      };
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) throws IOException {
+      return createSocket(InetAddress.getByName(host), port);
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) throws IOException {
+      return createSocket(host, port, null, 0);
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress local, int localPort)
+        throws IOException {
+      return createSocket(InetAddress.getByName(host), port, local, localPort);
+    }
+
+    @Override
+    public Socket createSocket(
+        InetAddress host, int port, @Nullable InetAddress local, int localPort) throws IOException {
+      Socket socket = createSocket();
+      try {
+        socket.bind(new InetSocketAddress(local, localPort));
+        socket.connect(new InetSocketAddress(host, port));
+        return socket;
+      } catch (IOException e) {
+        socket.close();
+        throw e;
+      }
+    }
+  }
+
+  /** The driver's default TLS factory, which verifies certificates as {@code sslmode} requires. */
+  public static final class Tls extends LibPQFactory {
+    public Tls(Properties properties) throws SQLException {
+      super(properties);
+    }
+
+    @Override
+    public Socket createSocket(Socket socket, String host, int port, boolean autoClose)
+        throws IOException {
+      return new ForwardingSslSocket(
+          (SSLSocket) super.createSocket(socket, host, port, autoClose)) {
+        @Override
+        public OutputStream getOutputStream() throws IOException {
+          return new StartupFilter(super.getOutputStream());
+        }
+      };
+    }
+  }
+
+  /** Relies on the driver writing each message of the handshake with one call. */
+  private static final class StartupFilter extends FilterOutputStream {
+    private boolean started;
+
+    StartupFilter(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      // A request for encryption is only a header, and may precede the startup message.
+      if (started || length <= HEADER_BYTES) {
+        out.write(bytes, offset, length);
+        return;
+      }
+      started = true;
+      ByteBuffer message = ByteBuffer.wrap(bytes, offset, length).slice();
+      if (message.getInt(0) != length
+          || message.getShort(Integer.BYTES) != PROTOCOL_MAJOR_VERSION) {
+        out.write(bytes, offset, length);
+        return;
+      }
+      byte[] parameters = withoutTimeZone(bytes, offset + HEADER_BYTES, length - HEADER_BYTES);
+      int size = HEADER_BYTES + parameters.length;
+      out.write(
+          ByteBuffer.allocate(size)
+              .putInt(size)
+              .putInt(message.getInt(Integer.BYTES))
+              .put(parameters)
+              .array());
+    }
+
+    /** Each name and value ends with a zero byte, and one more ends the list. */
+    private static byte[] withoutTimeZone(byte[] bytes, int offset, int length) {
+      String[] strings =
+          new String(bytes, offset, length, StandardCharsets.ISO_8859_1).split("\0", -1);
+      StringBuilder kept = new StringBuilder();
+      for (int i = 0; i + 2 < strings.length; i += 2) {
+        if (!strings[i].equals("TimeZone")) {
+          kept.append(strings[i]).append('\0').append(strings[i + 1]).append('\0');
+        }
+      }
+      return kept.append('\0').toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.weir.engine.federation;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * The columns of an external table, as its view in the catalog stores them.
+ *
+ * @param properties of the view: source types, and source names of renamed columns
+ */
+public record TableColumns(Schema schema, Map<String, String> properties) {
+
+  /**
+   * SQL ignores the case of column names, so columns that differ only in case get the suffixes
+   * {@code _1}, {@code _2}. All of them do: a bare name would silently select the wrong one.
+   *
+   * @param fields with their names in the database
+   * @param types of each field, as the database names them; none has a line break
+   */
+  static TableColumns of(List<NestedField> fields, List<String> types) {
+    Map<String, Long> counts =
+        fields.stream()
+            .collect(Collectors.groupingBy(field -> fold(field.name()), Collectors.counting()));
+    Set<String> taken = new HashSet<>(counts.keySet());
+    Map<String, Integer> numbers = new HashMap<>();
+    Map<String, String> properties = new HashMap<>();
+    properties.put(ResolvedOutsideTable.TYPES, String.join("\n", types));
+    List<NestedField> columns = new ArrayList<>();
+    for (NestedField field : fields) {
+      if (counts.get(fold(field.name())) == 1) {
+        columns.add(field);
+        continue;
+      }
+      String suffix = "_" + numbers.merge(fold(field.name()), 1, Integer::sum);
+      while (!taken.add(fold(field.name() + suffix))) {
+        suffix = "_" + suffix;
+      }
+      properties.put(ResolvedOutsideTable.COLUMN + field.name() + suffix, field.name());
+      columns.add(NestedField.from(field).withName(field.name() + suffix).build());
+    }
+    return new TableColumns(new Schema(columns), Map.copyOf(properties));
+  }
+
+  private static String fold(String name) {
+    return name.toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the catalog has these names and types in this order. Comments are ignored. */
+  public boolean matches(ResolvedOutsideTable table) {
+    return hasProperties(table.properties()) && signature(schema).equals(signature(table.schema()));
+  }
+
+  /** Whether the properties of a view describe these columns. */
+  public boolean hasProperties(Map<String, String> stored) {
+    return stored.entrySet().containsAll(properties.entrySet())
+        && obsoleteProperties(stored).isEmpty();
+  }
+
+  /** The properties of a view that belong to columns which are no longer renamed. */
+  public List<String> obsoleteProperties(Map<String, String> stored) {
+    return stored.keySet().stream()
+        .filter(key -> key.startsWith(ResolvedOutsideTable.COLUMN) && !properties.containsKey(key))
+        .toList();
+  }
+
+  private static List<String> signature(Schema schema) {
+    return schema.columns().stream().map(field -> field.name() + " " + field.type()).toList();
+  }
+}

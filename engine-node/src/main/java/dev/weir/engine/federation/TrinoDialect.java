@@ -1,0 +1,230 @@
+package dev.weir.engine.federation;
+
+import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.sql.SqlText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/** Trino, of which a connection names one catalog. */
+final class TrinoDialect implements DatabaseDialect {
+  /** One for all connections: they share its threads. */
+  private static final OneServerTrinoDriver DRIVER = new OneServerTrinoDriver();
+
+  /** As {@code decimal(12,2)} and {@code timestamp(3) with time zone}. */
+  private static final Pattern TYPE =
+      Pattern.compile("([a-z ]+)(?:\\((\\d+)(?:, ?(\\d+))?\\))?( with time zone)?");
+
+  private static final Pattern ARRAY = Pattern.compile("array\\((.*)\\)");
+  private static final int MICROS = 6;
+
+  private static final String COLUMNS =
+      """
+      SELECT table_schema, table_name, column_name, data_type, 0, 0, comment
+      FROM information_schema.columns
+      WHERE table_schema <> 'information_schema'\
+      """;
+
+  private static final String ORDER = " ORDER BY table_schema, table_name, ordinal_position";
+
+  @Override
+  public int port(boolean tls) {
+    return tls ? 443 : 8080;
+  }
+
+  @Override
+  public Set<String> properties() {
+    return Set.of("clientTags", "disableCompression", "roles", "sessionProperties", "timezone");
+  }
+
+  /** With TLS the server always has to prove itself: it gets the password as it is. */
+  @Override
+  public Connection open(
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      throws SQLException {
+    boolean tls = settings.requireTls() || authority != null;
+    properties.putIfAbsent("user", "weir");
+    properties.setProperty("source", "weir");
+    properties.putIfAbsent("timezone", "UTC");
+    properties.setProperty("SSL", Boolean.toString(tls));
+    if (!tls) {
+      properties.remove("password"); // Trino takes none without TLS
+    }
+    if (authority != null) {
+      properties.setProperty("SSLTrustStorePath", authority.toString());
+    }
+    String catalog = URLEncoder.encode(settings.database(), StandardCharsets.UTF_8);
+    return DRIVER.connect("jdbc:trino://" + address + "/" + catalog, properties);
+  }
+
+  /** Only of the schemas that are wanted: a catalog may have many, and each costs time. */
+  @Override
+  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+    if (only != null) {
+      return new OutsideQuery(
+          COLUMNS + " AND table_schema = ? AND table_name = ?" + ORDER,
+          List.of(only.schema(), only.table()));
+    }
+    List<String> schemas = settings.schemas();
+    String wanted =
+        schemas.isEmpty()
+            ? ""
+            : " AND table_schema IN ("
+                + String.join(", ", Collections.nCopies(schemas.size(), "?"))
+                + ")";
+    return new OutsideQuery(COLUMNS + wanted + ORDER, List.copyOf(schemas));
+  }
+
+  @Override
+  public Type type(String type, int precision, int scale, int id) {
+    Matcher array = ARRAY.matcher(type);
+    if (array.matches()) {
+      Type element = type(array.group(1), 0, 0, id + 1);
+      return switch (element.typeId()) {
+        case BOOLEAN, INTEGER, LONG, FLOAT, DOUBLE, DECIMAL, STRING, DATE ->
+            Types.ListType.ofOptional(id, element);
+        default -> Types.StringType.get();
+      };
+    }
+    Matcher parts = TYPE.matcher(type);
+    if (!parts.matches()) {
+      return Types.StringType.get();
+    }
+    boolean zone = parts.group(4) != null;
+    return switch (parts.group(1)) {
+      case "boolean" -> Types.BooleanType.get();
+      case "tinyint", "smallint", "integer" -> Types.IntegerType.get();
+      case "bigint" -> Types.LongType.get();
+      case "real" -> Types.FloatType.get();
+      case "double" -> Types.DoubleType.get();
+      case "decimal" ->
+          Types.DecimalType.of(Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)));
+      case "date" -> Types.DateType.get();
+      case "time" -> zone ? Types.StringType.get() : Types.TimeType.get();
+      case "timestamp" -> zone ? Types.TimestampType.withZone() : Types.TimestampType.withoutZone();
+      case "uuid" -> Types.UUIDType.get();
+      case "varbinary" -> Types.BinaryType.get();
+      default -> Types.StringType.get();
+    };
+  }
+
+  @Override
+  public String quote(String name) {
+    return SqlText.name(name);
+  }
+
+  @Override
+  public String read(OutsideColumn column) {
+    String name = quote(column.name());
+    String source = column.source();
+    return switch (column.type().typeId()) {
+      case STRING -> text(name, source);
+      case LIST ->
+          // As strings, because the SQL engine parses JSON numbers as doubles.
+          column.elementType().typeId() == Type.TypeID.DECIMAL
+              ? json(cast(name, "array(varchar)"), "array(varchar)")
+              : json(name, source);
+      case TIME, TIMESTAMP -> {
+        Matcher parts = TYPE.matcher(source);
+        boolean finer =
+            parts.matches() && parts.group(2) != null && Integer.parseInt(parts.group(2)) > MICROS;
+        yield finer ? cast(name, source.replaceFirst("\\d+", "" + MICROS)) : name;
+      }
+      default -> name;
+    };
+  }
+
+  private static String text(String name, String source) {
+    int end = source.indexOf('(');
+    return switch (end < 0 ? source : source.substring(0, end)) {
+      case "varchar" -> name;
+      case "char" -> "rtrim(" + cast(name, "varchar") + ")"; // it is filled with spaces
+      case "json" -> "json_format(" + name + ")";
+      case "array", "map", "row" -> json(name, source);
+      default -> cast(name, "varchar");
+    };
+  }
+
+  private static String json(String name, String source) {
+    return "json_format(" + TrinoJson.of(name, source) + ")";
+  }
+
+  private static String cast(String name, String type) {
+    return "CAST(" + name + " AS " + type + ")";
+  }
+
+  @Override
+  public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
+    return switch (column.type().typeId()) {
+      case TIME -> null; // the driver takes no such values
+      case UUID -> how == Comparison.EQUAL ? cast(read(column), "varchar") : null;
+      // For the SQL engine NaN is greater than all others, for Trino it is not.
+      case FLOAT, DOUBLE ->
+          how == Comparison.GREATER
+              ? "IF(is_nan(%1$s), infinity(), %1$s)".formatted(read(column))
+              : read(column);
+      // The driver would write a tiny one with an exponent, which is no decimal there.
+      case DECIMAL ->
+          values.stream().anyMatch(value -> value.toString().contains("E")) ? null : read(column);
+      default -> read(column);
+    };
+  }
+
+  /** The time zone of the session can be any: the connection or the server may set it. */
+  @Override
+  public String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
+    return DatabaseDialect.isInstant(column.type()) ? "with_timezone(?, 'UTC')" : "?";
+  }
+
+  @Override
+  public Object parameter(Object value, Type type) {
+    Object parameter = DatabaseDialect.super.parameter(value, type);
+    return switch (parameter) {
+      case OffsetDateTime instant -> instant.toLocalDateTime();
+      case UUID id -> id.toString();
+      default -> parameter;
+    };
+  }
+
+  @Override
+  public @Nullable Object value(ResultSet rows, int index, Type type) throws SQLException {
+    if (DatabaseDialect.isInstant(type)) {
+      Instant instant = rows.getObject(index, Instant.class);
+      return instant == null ? null : instant.atOffset(ZoneOffset.UTC);
+    }
+    if (type.typeId() == Type.TypeID.TIME) {
+      String time = rows.getString(index);
+      return time == null ? null : LocalTime.parse(time);
+    }
+    return DatabaseDialect.super.value(rows, index, type);
+  }
+
+  @Override
+  public String state(SQLException failure) {
+    return switch (failure.getErrorCode()) {
+      case 0 -> "08000"; // not of the server, but of the way to it
+      case 4 -> "42501"; // PERMISSION_DENIED
+      case 45, 46 -> "42P01"; // SCHEMA_NOT_FOUND, TABLE_NOT_FOUND
+      case 47 -> "42703"; // COLUMN_NOT_FOUND
+      default -> DatabaseDialect.super.state(failure);
+    };
+  }
+}

@@ -1,0 +1,67 @@
+package dev.weir.engine.gateway.remote;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.engine.v1.ComputeServiceGrpc;
+import dev.weir.contracts.engine.v1.FileRange;
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.engine.cache.file.Neighbours;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Data files on the disks of the other nodes of a cluster. Thread-safe. */
+public final class NodeDisks implements Neighbours, AutoCloseable {
+  private static final int NODES_MAX = 100;
+  private static final Duration KEPT = Duration.ofMinutes(10);
+
+  /** The object store has them, too, and seldom takes longer. */
+  private static final long ANSWERED_WITHIN_MILLIS = 500;
+
+  private final PartToken token;
+  private final @Nullable PartTls tls;
+  private final Cache<Neighbour, ManagedChannel> channels =
+      Caffeine.newBuilder()
+          .maximumSize(NODES_MAX)
+          .expireAfterAccess(KEPT)
+          .executor(Runnable::run)
+          .<Neighbour, ManagedChannel>evictionListener((node, channel, cause) -> channel.shutdown())
+          .build();
+
+  /**
+   * @param token of the parts of the warehouse
+   * @param tls of both ends; null: plaintext
+   */
+  public NodeDisks(PartToken token, @Nullable PartTls tls) {
+    this.token = token;
+    this.tls = tls;
+  }
+
+  @Override
+  public byte @Nullable [] read(Neighbour neighbour, FileRange wanted) {
+    ManagedChannel channel =
+        channels.get(
+            neighbour,
+            node -> NodeChannels.open(node.getHost(), node.getPort(), tls, node.getName()));
+    try {
+      return ComputeServiceGrpc.newBlockingStub(channel)
+          .withInterceptors(token.onCalls())
+          .withDeadlineAfter(ANSWERED_WITHIN_MILLIS, TimeUnit.MILLISECONDS)
+          .readFile(wanted)
+          .getBytes()
+          .toByteArray();
+    } catch (StatusRuntimeException e) {
+      // Most often it does not have them. Whatever it is, the object store is asked.
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    channels.asMap().values().forEach(ManagedChannel::shutdownNow);
+  }
+}

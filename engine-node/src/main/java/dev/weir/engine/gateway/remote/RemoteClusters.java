@@ -1,0 +1,139 @@
+package dev.weir.engine.gateway.remote;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.engine.gateway.Admission;
+import dev.weir.engine.gateway.Cluster;
+import dev.weir.engine.gateway.ClusterDefinitions;
+import dev.weir.engine.gateway.Clusters;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.arrow.memory.BufferAllocator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Clusters of compute nodes, each with a queue of its own. A query of a cluster without nodes waits
+ * in its queue until one comes. Thread-safe.
+ */
+public final class RemoteClusters implements Clusters {
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteClusters.class);
+
+  /** How soon queries that wait for a node's coming go to it. */
+  private static final long REFRESH_MILLIS = 200;
+
+  /** How long the connections to the nodes of a deleted cluster outlive its last query. */
+  private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
+
+  private record Remote(Cluster cluster, ComputeNodes nodes) {}
+
+  private final MetaServiceBlockingStub meta;
+  private final NodeAccess access;
+  private final ClusterDefinitions definitions;
+  private final BufferAllocator allocator;
+  private final Admission commands;
+  private final Map<String, Remote> clusters = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("compute-nodes").factory());
+
+  /**
+   * @param config whose admission limits commands
+   * @param meta where nodes are listed
+   * @param access to the nodes
+   * @param definitions the names and limits of the clusters
+   * @param allocator of results
+   */
+  public RemoteClusters(
+      EngineConfig config,
+      MetaServiceBlockingStub meta,
+      NodeAccess access,
+      ClusterDefinitions definitions,
+      BufferAllocator allocator) {
+
+    this.meta = meta;
+    this.access = access;
+    this.definitions = definitions;
+    this.allocator = allocator;
+    EngineConfig.Admission limits = config.admission();
+    this.commands = new Admission(limits.runningMax(), limits.queuedMax());
+    // There before its first query: auto-scaling wants to know that nothing is asked of it.
+    clusters.put(config.cluster(), open(config.cluster()));
+    var unused =
+        timer.scheduleWithFixedDelay(
+            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private Remote open(String name) {
+    ComputeNodes nodes = new ComputeNodes(meta, name, access);
+    Admission admission = new Admission(() -> definitions.limits(name), nodes::accepting);
+    RemoteRunner runner = new RemoteRunner(nodes, admission::changed, allocator);
+    return new Remote(new Cluster(name, admission, runner, nodes::accepting), nodes);
+  }
+
+  @Override
+  public Cluster find(@Nullable String name) {
+    Remote remote = clusters.computeIfAbsent(definitions.resolve(name), this::open);
+    remote.nodes().refreshIfOld();
+    remote.cluster().admission().changed();
+    return remote.cluster();
+  }
+
+  @Override
+  public ClusterDefinitions definitions() {
+    return definitions;
+  }
+
+  private void refresh() {
+    for (Remote remote : clusters.values()) {
+      Admission admission = remote.cluster().admission();
+      if (admission.queued() + admission.running() > 0) {
+        try {
+          definitions.refresh();
+          if (admission.queued() > 0 && remote.nodes().accepting() == 0) {
+            remote.nodes().refresh();
+          } else {
+            remote.nodes().refreshIfOld();
+          }
+          admission.changed();
+        } catch (RuntimeException e) {
+          // The next round tries again.
+          LOG.error("compute.refresh", e);
+        }
+      } else if (definitions.isDeleted(remote.cluster().name())
+          && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {
+        clusters.remove(remote.cluster().name());
+        remote.cluster().runner().close();
+      }
+    }
+  }
+
+  @Override
+  public Collection<Cluster> all() {
+    return List.copyOf(clusters.values().stream().map(Remote::cluster).toList());
+  }
+
+  /** They run in the gateway itself, whatever the clusters have to do. */
+  @Override
+  public Admission commands() {
+    return commands;
+  }
+
+  @Override
+  public int threadsMax() {
+    return THREADS_MAX;
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    clusters.values().forEach(remote -> remote.cluster().runner().close());
+  }
+}

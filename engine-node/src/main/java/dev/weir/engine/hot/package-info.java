@@ -1,5 +1,0 @@
-/** Columns that keep being read, kept in the SQL engine's own format. */
-@NullMarked
-package dev.weir.engine.hot;
-
-import org.jspecify.annotations.NullMarked;

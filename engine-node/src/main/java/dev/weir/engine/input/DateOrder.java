@@ -1,8 +1,0 @@
-package dev.weir.engine.input;
-
-/** In which order a date has its parts. */
-public enum DateOrder {
-  YMD,
-  DMY,
-  MDY
-}

@@ -1,5 +1,0 @@
-/** From which tables and columns a statement takes what it writes, and who read what. */
-@NullMarked
-package dev.weir.engine.lineage;
-
-import org.jspecify.annotations.NullMarked;

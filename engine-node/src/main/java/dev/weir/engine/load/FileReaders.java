@@ -1,0 +1,105 @@
+package dev.weir.engine.load;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.engine.load.reader.RowFile;
+import dev.weir.engine.load.reader.TextOptions;
+import dev.weir.engine.write.MappedSource;
+import dev.weir.engine.write.SqlFailures;
+import dev.weir.engine.write.StagedWork;
+import dev.weir.engine.write.StatementRun;
+import dev.weir.sql.SqlText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.duckdb.DuckDBConnection;
+
+/**
+ * Opens files of every format.
+ *
+ * @param run runs what a reader asks the SQL engine
+ * @param connection of that engine
+ * @param work holds copies
+ */
+record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork work) {
+
+  /**
+   * What reads a file.
+   *
+   * @param known names that its columns probably have, in lower case
+   * @param rejects takes rows that cannot be read, when the options say so
+   * @throws WeirException BAD_INPUT_FILE, BAD_REQUEST, STATEMENT_NOT_SUPPORTED
+   */
+  FileReader open(
+      Path file,
+      LoadOptions.Format format,
+      LoadOptions options,
+      Set<String> known,
+      RowFile.Rejects rejects) {
+    return open(
+        file,
+        format,
+        options,
+        known,
+        rejects,
+        options.rejectRows() ? RowFile.Faults.PUT_ASIDE : RowFile.Faults.REFUSE,
+        false);
+  }
+
+  /** As {@link #open}, for a preview, which may have only the first part of the file. */
+  FileReader preview(
+      Path file,
+      LoadOptions.Format format,
+      LoadOptions options,
+      Set<String> known,
+      boolean partial) {
+    RowFile.Rejects none = (line, column, reason, row) -> {};
+    return open(file, format, options, known, none, RowFile.Faults.TELL, partial);
+  }
+
+  private FileReader open(
+      Path file,
+      LoadOptions.Format format,
+      LoadOptions options,
+      Set<String> known,
+      RowFile.Rejects rejects,
+      RowFile.Faults faults,
+      boolean partial) {
+    if (format == LoadOptions.Format.PARQUET) {
+      if (options.rejectRows()) {
+        throw new WeirException(
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            FileOption.ON_ERROR.with("report", options.tool()) + " is not for Parquet",
+            "Leave it out: a Parquet file is loaded whole or not at all.");
+      }
+      return new ParquetReader(run, connection, file);
+    }
+    TextOptions text = TextOptions.of(options.text(), options.tool());
+    RowFile rows =
+        switch (format) {
+          case JSON -> RowFile.openJson(file, text, faults, partial);
+          case XLSX -> RowFile.openWorkbook(file, text, known, faults);
+          default -> RowFile.open(file, text, known, faults);
+        };
+    return new RowFileReader(rows, () -> nestedTypes(rows), work.newPath("rows"), rejects);
+  }
+
+  /** The SQL engine knows best what lists and objects of JSON have in common. */
+  private Map<String, String> nestedTypes(RowFile rows) throws SQLException, InterruptedException {
+    Path copy = work.newPath("nested");
+    try {
+      rows.copyNested(copy);
+    } catch (IOException failure) {
+      throw SqlFailures.of(failure);
+    }
+    String relation =
+        "read_json(%s, format = 'newline_delimited', compression = 'none', sample_size = -1)"
+            .formatted(SqlText.string(copy.toString()));
+    return MappedSource.describe(run, connection, "SELECT * FROM " + relation).stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one));
+  }
+}

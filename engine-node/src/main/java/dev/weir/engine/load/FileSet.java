@@ -1,0 +1,294 @@
+package dev.weir.engine.load;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.load.reader.RowFile;
+import dev.weir.engine.write.DuplicateKey;
+import dev.weir.engine.write.MappedSource;
+import dev.weir.engine.write.RowSource;
+import dev.weir.engine.write.TableLayout;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/** The open files of one load, and the one schema that they have together. Not thread-safe. */
+final class FileSet {
+  private static final String TEXT = "VARCHAR";
+
+  /** Warnings of one load; the rest are counted. */
+  private static final int NOTES_MAX = 50;
+
+  /** Rows that the message about a duplicate key names. */
+  private static final int PLACES_MAX = 2;
+
+  private record Member(
+      LoadFile file, FileReader reader, List<Map.Entry<String, String>> columns) {}
+
+  /** A column of one file. */
+  private record Occurrence(Member member, int index) {
+    String type() {
+      return member.columns().get(index).getValue();
+    }
+
+    boolean hasValues() {
+      RowFile rows = member.reader().rowFile();
+      return rows == null || rows.hasValues(index);
+    }
+  }
+
+  private final FileReaders readers;
+  private final LoadOptions options;
+  private final List<Member> members;
+  private final List<String> schemaNotes = new ArrayList<>();
+  private final List<UnionSource.Part> parts = new ArrayList<>();
+  private boolean inferred;
+
+  private FileSet(FileReaders readers, LoadOptions options, List<Member> members) {
+    this.readers = readers;
+    this.options = options;
+    this.members = members;
+  }
+
+  /**
+   * @param known names, in lower case, that the columns probably have
+   * @throws WeirException whose message names the file, if there are several
+   */
+  static FileSet open(
+      List<LoadFile> files,
+      FileReaders readers,
+      LoadOptions options,
+      Set<String> known,
+      RejectReport rejects)
+      throws InterruptedException {
+    List<FileReader> opened = new ArrayList<>();
+    for (LoadFile file : files) {
+      opened.add(
+          file.attempt(
+              () -> {
+                LoadOptions.Format format = FileFormats.of(file.path(), file.name(), options);
+                return readers.open(file.path(), format, options, known, rejects.of(file));
+              }));
+    }
+    List<RowFile> texts =
+        opened.stream().map(FileReader::rowFile).filter(Objects::nonNull).toList();
+    List<Member> members = new ArrayList<>();
+    for (int i = 0; i < files.size(); i++) {
+      FileReader reader = opened.get(i);
+      members.add(new Member(files.get(i), reader, files.get(i).attempt(reader::columns)));
+    }
+    texts.forEach(text -> text.consult(texts));
+    return new FileSet(readers, options, members);
+  }
+
+  boolean hasRows() {
+    return members.stream().anyMatch(member -> member.reader().hasRows());
+  }
+
+  /** The columns of a new table: those of all files, matched by name, with types that fit all. */
+  List<Map.Entry<String, String>> inferColumns() throws SQLException, InterruptedException {
+    inferred = true;
+    if (members.size() == 1) {
+      return members.getFirst().columns();
+    }
+    Map<String, List<Occurrence>> byName = new LinkedHashMap<>();
+    for (Member member : members) {
+      addColumns(member, byName);
+    }
+    List<Map.Entry<String, String>> columns = new ArrayList<>();
+    for (List<Occurrence> occurrences : byName.values()) {
+      Occurrence first = occurrences.getFirst();
+      String name = first.member().columns().get(first.index()).getKey();
+      columns.add(Map.entry(name, commonType(name, occurrences)));
+      warnIfMissing(name, occurrences);
+    }
+    return columns;
+  }
+
+  private void addColumns(Member member, Map<String, List<Occurrence>> byName) {
+    List<String> before = List.copyOf(byName.keySet());
+    List<String> names =
+        member.columns().stream().map(column -> column.getKey().toLowerCase(Locale.ROOT)).toList();
+    if (!member.reader().isNamed() && names.size() == before.size()) {
+      names = before;
+    }
+    if (!before.isEmpty() && names.stream().noneMatch(byName::containsKey)) {
+      throw new WeirException(
+          ErrorCode.BAD_INPUT_FILE,
+          member.file().label() + "the file has none of the columns " + String.join(", ", before),
+          "Nothing was loaded. Give the files the same header, or load them separately.");
+    }
+    for (int i = 0; i < names.size(); i++) {
+      byName
+          .computeIfAbsent(names.get(i), name -> new ArrayList<>())
+          .add(new Occurrence(member, i));
+    }
+  }
+
+  private void warnIfMissing(String name, List<Occurrence> occurrences) {
+    Set<LoadFile> having = new HashSet<>();
+    occurrences.forEach(occurrence -> having.add(occurrence.member().file()));
+    List<LoadFile> lacking =
+        members.stream().map(Member::file).filter(file -> !having.contains(file)).toList();
+    if (!lacking.isEmpty()) {
+      schemaNotes.add(
+          "%sthere is no column %s, so it is NULL in the rows of this file%s."
+              .formatted(
+                  lacking.getFirst().label(),
+                  name,
+                  lacking.size() == 1 ? "" : " and of " + (lacking.size() - 1) + " more"));
+    }
+  }
+
+  private String commonType(String name, List<Occurrence> all)
+      throws SQLException, InterruptedException {
+    List<Occurrence> filled = all.stream().filter(Occurrence::hasValues).toList();
+    List<String> types = filled.stream().map(Occurrence::type).distinct().toList();
+    if (types.size() <= 1) {
+      return types.isEmpty() ? TEXT : types.getFirst();
+    }
+    if (types.stream().map(FileSet::family).distinct().count() > 1) {
+      warnOfText(name, filled);
+      return TEXT;
+    }
+    if (types.contains("FLOAT") || types.contains("DOUBLE")) {
+      return "DOUBLE";
+    }
+    String union =
+        types.stream()
+            .map(type -> "SELECT CAST(NULL AS " + type + ")")
+            .collect(Collectors.joining(" UNION ALL "));
+    return MappedSource.describe(readers.run(), readers.connection(), union).getFirst().getValue();
+  }
+
+  /** Types of one family have a common type other than text. */
+  private static String family(String type) {
+    if (type.endsWith("]")) {
+      return "list";
+    }
+    if (type.matches("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL.*")) {
+      return "number";
+    }
+    return type.matches("DATE|TIMESTAMP.*") ? "timestamp" : type.replaceFirst("(?s)\\(.*", "");
+  }
+
+  private void warnOfText(String name, List<Occurrence> filled) {
+    Occurrence typed =
+        filled.stream().filter(each -> !each.type().equals(TEXT)).findFirst().orElseThrow();
+    Occurrence other =
+        filled.stream()
+            .filter(each -> !family(each.type()).equals(family(typed.type())))
+            .findFirst()
+            .orElseThrow();
+    String typedFile = typed.member().file().name();
+    String label = other.member().file().label();
+    RowFile rows = other.member().reader().rowFile();
+    if (rows == null) {
+      schemaNotes.add(
+          "%sthe column %s is %s, but %s in %s, so it becomes text. To choose its type, create the"
+                  .formatted(label, name, other.type(), typed.type(), typedFile)
+              + " table first.");
+      return;
+    }
+    FileNote note = rows.explainText(other.index(), typed.type(), typedFile);
+    if (note != null) {
+      schemaNotes.add(label + note.message());
+    }
+  }
+
+  /**
+   * Reads all files as rows of the table.
+   *
+   * @param firstKey the generated key of the first row
+   */
+  RowSource source(TableLayout layout, long firstKey, Path staging) throws InterruptedException {
+    String generated =
+        options.generateKey() == null ? null : layout.column(options.generateKey()).name();
+    parts.clear();
+    long nextKey = firstKey;
+    for (Member member : members) {
+      long key = nextKey;
+      LoadFile file = member.file();
+      parts.add(
+          new UnionSource.Part(
+              file, file.attempt(() -> source(member, layout, generated, key, staging))));
+      if (generated != null && parts.size() < members.size()) {
+        nextKey += file.attempt(member.reader()::countRows);
+      }
+    }
+    return parts.size() == 1
+        ? parts.getFirst().source()
+        : new UnionSource(List.copyOf(parts), options.replaceRows());
+  }
+
+  private FileSource source(
+      Member member, TableLayout layout, @Nullable String generated, long firstKey, Path staging)
+      throws SQLException, InterruptedException {
+    FileReader reader = member.reader();
+    List<String> names = member.columns().stream().map(Map.Entry::getKey).toList();
+    Map<String, Types.NestedField> matched =
+        FileColumns.match(names, reader.isNamed(), options, layout);
+    if (inferred) {
+      reader.markTypesInferred();
+    }
+    return new FileSource(
+        readers.connection(),
+        reader,
+        name -> matched.containsKey(name) ? SqlTypeNames.of(matched.get(name).type()) : null,
+        FileColumns.expressions(matched, member.columns(), reader, generated, firstKey),
+        generated != null && layout.keyColumns().equals(List.of(generated)),
+        member.file().path(),
+        staging);
+  }
+
+  /**
+   * Adds the files and lines to a failure about a duplicate key; returns any other failure as is.
+   * Requires that the {@link #source} is still open.
+   */
+  WeirException locate(WeirException failure, TableLayout layout) throws InterruptedException {
+    if (!(failure.getCause() instanceof DuplicateKey.Found found)) {
+      return failure;
+    }
+    List<String> places = new ArrayList<>();
+    try {
+      for (int i = 0; i < parts.size() && places.size() < PLACES_MAX; i++) {
+        UnionSource.Part part = parts.get(i);
+        part.source()
+            .findRows(readers.run(), layout, found.key(), PLACES_MAX - places.size())
+            .forEach(place -> places.add(place + " of " + part.file().name()));
+      }
+    } catch (SQLException unknown) {
+      failure.addSuppressed(unknown);
+    }
+    if (places.isEmpty()) {
+      return failure;
+    }
+    String message = failure.getMessage() + ": " + String.join(" and ", places);
+    return new WeirException(failure.code(), message, failure.hint(), failure);
+  }
+
+  /** The warnings about the files; complete after {@link #source}. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>(schemaNotes);
+    for (Member member : members) {
+      member.reader().notes().forEach(note -> notes.add(member.file().label() + note.message()));
+    }
+    if (notes.size() <= NOTES_MAX) {
+      return notes;
+    }
+    List<String> first = new ArrayList<>(notes.subList(0, NOTES_MAX));
+    first.add((notes.size() - NOTES_MAX) + " more warnings are not shown.");
+    return first;
+  }
+}

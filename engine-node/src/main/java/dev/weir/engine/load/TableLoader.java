@@ -1,0 +1,343 @@
+package dev.weir.engine.load;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.LoadRecord;
+import dev.weir.engine.write.RowCheck;
+import dev.weir.engine.write.RowReplacement;
+import dev.weir.engine.write.RowSource;
+import dev.weir.engine.write.SqlFailures;
+import dev.weir.engine.write.StagedWork;
+import dev.weir.engine.write.StatementRun;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.TableCreation;
+import dev.weir.engine.write.TableDefinition;
+import dev.weir.engine.write.TableLayout;
+import dev.weir.engine.write.TableWriter;
+import dev.weir.engine.write.VerifiedCommits;
+import dev.weir.engine.write.WriteEngine;
+import dev.weir.engine.write.WriteResult;
+import dev.weir.storage.ObjectStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.types.Types;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads files into tables: what COPY, an upload and {@code weir load} share. A load is one commit:
+ * all rows, or none, or all but those that were put aside and reported. Thread-safe.
+ */
+public final class TableLoader {
+  private final TableWriter writer;
+  private final RowReplacement replacement;
+  private final Catalogs catalogs;
+  private final TableAccess access;
+  private final TableCreation creation;
+  private final SessionOpener sessions;
+  private final ObjectStore store;
+
+  public TableLoader(
+      TableWriter writer,
+      RowReplacement replacement,
+      Catalogs catalogs,
+      TableAccess access,
+      TableCreation creation,
+      SessionOpener sessions,
+      ObjectStore store) {
+    this.writer = writer;
+    this.replacement = replacement;
+    this.catalogs = catalogs;
+    this.access = access;
+    this.creation = creation;
+    this.sessions = sessions;
+    this.store = store;
+  }
+
+  /**
+   * Loads the files with one schema and one commit. They may be anywhere on this machine: who may
+   * name which file is decided by the caller of this method.
+   *
+   * @param context whose caller needs INSERT on the table (UPDATE as well to replace rows), or
+   *     CREATE in the namespace when the load makes the table
+   * @throws WeirException TABLE_NOT_FOUND, BAD_INPUT_FILE, PRIMARY_KEY_NULL, PRIMARY_KEY_DUPLICATE,
+   *     COLUMN_NOT_FOUND, DISK_FULL, COMMIT_CONFLICT and so on: nothing was loaded
+   * @throws InterruptedException when it was cancelled; nothing was loaded
+   */
+  public WriteResult load(
+      QueryContext context,
+      TableIdentifier name,
+      List<LoadFile> files,
+      LoadOptions options,
+      Progress progress)
+      throws InterruptedException {
+    requireFiles(files, options);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return loadOnce(context, name, files, options, progress);
+      } catch (WeirException failure) {
+        // Somebody else took the numbers that this load has given: number the rows anew.
+        boolean raced =
+            options.generateKey() != null && failure.code() == ErrorCode.PRIMARY_KEY_DUPLICATE;
+        if (!raced || attempt >= writer.config().commitAttemptsMax()) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private static void requireFiles(List<LoadFile> files, LoadOptions options) {
+    String[] digests = options.sha256() == null ? new String[0] : options.sha256().split(",", -1);
+    if (digests.length > 0 && digests.length != files.size()) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "%s has %d values for %d files"
+              .formatted(FileOption.SHA256.name(options.tool()), digests.length, files.size()),
+          "Specify one for each file, in order and separated by commas.");
+    }
+    for (int i = 0; i < files.size(); i++) {
+      LoadFile file = files.get(i);
+      if (!Files.isRegularFile(file.path()) || !Files.isReadable(file.path())) {
+        throw new WeirException(
+            ErrorCode.BAD_INPUT_FILE,
+            "the file " + file.name() + " is not there, or cannot be read",
+            "Give the path of a file.");
+      }
+      if (digests.length > 0) {
+        FileDigest.require(file.path(), file.name(), digests[i].strip());
+      }
+    }
+  }
+
+  private WriteResult loadOnce(
+      QueryContext context,
+      TableIdentifier name,
+      List<LoadFile> files,
+      LoadOptions options,
+      Progress progress)
+      throws InterruptedException {
+    LoadRecord record = new LoadRecord(options.loadId());
+    Optional<Relation> found = access.find(name, context);
+    boolean replaced = found.isPresent() && isReplaced(found.get(), options, context);
+    Optional<Relation> relation = replaced ? Optional.empty() : found;
+    if (relation.isEmpty() && options.primaryKey().isEmpty() && options.generateKey() == null) {
+      requireThere(name, options, context);
+    }
+    Table there = relation.isPresent() ? table(relation.get(), options, context) : null;
+    if (there != null && record.isIn(there)) {
+      progress.warn(
+          "Nothing was loaded: the table already has the load '" + options.loadId() + "'.");
+      return WriteResult.NOTHING;
+    }
+    Progress inBytes = inBytes(files, progress);
+    StatementRun run = new StatementRun(context, inBytes);
+    try (StagedWork work = writer.begin(context);
+        WriteEngine.Lent lent = writer.engine().lend()) {
+      DuckDBConnection connection = lent.connection();
+      RejectReport rejects =
+          new RejectReport(work.newPath("rejects"), writer.config().rejectsMax());
+      FileReaders readers = new FileReaders(run, connection, work);
+      FileSet input = FileSet.open(files, readers, options, knownNames(there, options), rejects);
+      if (relation.isPresent() && there != null) {
+        TableLayout layout = TableLayout.of(there);
+        Load load =
+            new Load(
+                layout,
+                options,
+                nextKey(there, options, layout),
+                RowCheck.of(relation.get(), sessions),
+                record,
+                context,
+                inBytes,
+                rejects);
+        return load(load, input, there, null);
+      }
+      if (!input.hasRows()) {
+        throw new WeirException(
+            ErrorCode.BAD_INPUT_FILE,
+            "the file has names of columns and no row, so nobody knows their types",
+            "Make the table with CREATE TABLE and load the file then.");
+      }
+      TableDefinition definition = define(input.inferColumns(), options);
+      Transaction made =
+          replaced
+              ? creation.beginReplace(TableAccess.identifier(found.get()), definition, context)
+              : creation.begin(TableAccess.qualified(name, context), definition, context);
+      Load load =
+          new Load(
+              TableLayout.of(made.table()),
+              options,
+              1,
+              new RowCheck(TableAccess.qualified(name, context), ""),
+              record,
+              context,
+              inBytes,
+              rejects);
+      return load(load, input, made.table(), made);
+    } catch (SQLException failure) {
+      throw SqlFailures.of(failure, writer.config().stagingFolder());
+    }
+  }
+
+  private void requireThere(TableIdentifier name, LoadOptions options, QueryContext context) {
+    try {
+      access.relation(name, context);
+    } catch (WeirException missing) {
+      throw new WeirException(
+          missing.code(),
+          String.valueOf(missing.getMessage()),
+          missing.hint()
+              + " To make it, name its primary key: "
+              + FileOption.PRIMARY_KEY.with("id", options.tool())
+              + ".",
+          missing);
+    }
+  }
+
+  private boolean isReplaced(Relation relation, LoadOptions options, QueryContext context) {
+    TableIdentifier name = TableAccess.identifier(relation);
+    return switch (options.existing()) {
+      case APPEND -> false;
+      case FAIL ->
+          throw new WeirException(
+              ErrorCode.ALREADY_EXISTS,
+              "there is a table " + name,
+              "Append to it, replace it, or choose another name.");
+      case REPLACE -> {
+        access.require(name, RelationKind.TABLE, Privilege.DROP, context);
+        yield true;
+      }
+    };
+  }
+
+  /** The SQL engine says how much of a file it has read as a share of it. */
+  private static Progress inBytes(List<LoadFile> files, Progress progress) {
+    long size = files.stream().mapToLong(file -> file.path().toFile().length()).sum();
+    return new Progress() {
+      @Override
+      public void report(long rows, long bytes, double percent) {
+        progress.report(rows, Math.round(size * Math.clamp(percent, 0, 100) / 100), percent);
+      }
+
+      @Override
+      public void warn(String warning) {
+        progress.warn(warning);
+      }
+    };
+  }
+
+  /** What stays the same during one load. */
+  private record Load(
+      TableLayout layout,
+      LoadOptions options,
+      long firstKey,
+      RowCheck check,
+      LoadRecord record,
+      QueryContext context,
+      Progress progress,
+      RejectReport rejects) {}
+
+  private WriteResult load(Load load, FileSet input, Table table, @Nullable Transaction made)
+      throws InterruptedException {
+    try (RowSource source =
+        input.source(load.layout(), load.firstKey(), writer.config().stagingFolder())) {
+      try {
+        WriteResult result = told(write(load, source, table, made), load, input);
+        result.notes().forEach(load.progress()::warn);
+        return result;
+      } catch (WeirException failure) {
+        throw input.locate(failure, load.layout());
+      }
+    }
+  }
+
+  private WriteResult write(Load load, RowSource source, Table table, @Nullable Transaction made)
+      throws InterruptedException {
+    if (made != null) {
+      return creation.finish(
+          made, () -> writer.create(made, source, load.record(), load.context(), load.progress()));
+    }
+    return load.options().replaceRows()
+        ? replacement.replace(table, source, load.record(), load.context(), load.progress())
+        : writer.append(
+            table, source, load.check(), load.record(), load.context(), load.progress());
+  }
+
+  private WriteResult told(WriteResult result, Load load, FileSet input) {
+    List<String> notes = new ArrayList<>();
+    load.rejects().first().forEach(fault -> notes.add(fault + "; the row is left out."));
+    notes.addAll(input.notes());
+    if (load.rejects().count() == 0) {
+      return result.with(0, null, notes);
+    }
+    try {
+      String report = load.rejects().keep(store, load.context().queryId());
+      return result.with(load.rejects().count(), report, notes);
+    } catch (IOException failure) {
+      // The rows are committed: an error would make the client load them a second time.
+      notes.add("the report of rejected rows could not be stored: " + failure.getMessage());
+      return result.with(load.rejects().count(), null, notes);
+    }
+  }
+
+  /** Names that the columns of the file probably have: those of the table, or of its key. */
+  private static Set<String> knownNames(@Nullable Table there, LoadOptions options) {
+    List<String> names =
+        there == null
+            ? options.primaryKey()
+            : there.schema().columns().stream().map(Types.NestedField::name).toList();
+    return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+  }
+
+  private Table table(Relation relation, LoadOptions options, QueryContext context) {
+    TableIdentifier exact = TableAccess.identifier(relation);
+    access.require(exact, RelationKind.TABLE, Privilege.INSERT, context);
+    if (options.replaceRows()) {
+      access.require(exact, RelationKind.TABLE, Privilege.UPDATE, context);
+      RowCheck.requireWhole(relation);
+    }
+    return VerifiedCommits.load(catalogs, exact, context);
+  }
+
+  private static TableDefinition define(
+      List<Map.Entry<String, String>> columns, LoadOptions options) {
+    List<Map.Entry<String, String>> all = new ArrayList<>();
+    List<String> key = options.primaryKey();
+    String generated = options.generateKey();
+    if (generated != null) {
+      if (columns.stream().anyMatch(column -> column.getKey().equalsIgnoreCase(generated))) {
+        throw FileColumns.generatedIsThere(generated, options);
+      }
+      all.add(Map.entry(generated, "BIGINT"));
+      key = key.isEmpty() ? List.of(generated) : key;
+    }
+    all.addAll(columns);
+    return TableDefinition.derived(all, new TableClauses(key, List.of(), List.of(), Map.of()));
+  }
+
+  private static long nextKey(Table table, LoadOptions options, TableLayout layout) {
+    return options.generateKey() == null
+        ? 0
+        : GeneratedKey.next(table, layout.column(options.generateKey()));
+  }
+}

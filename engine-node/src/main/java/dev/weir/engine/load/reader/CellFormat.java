@@ -1,0 +1,111 @@
+package dev.weir.engine.load.reader;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The meaning that its number format gives to the number in a workbook cell. */
+enum CellFormat {
+  NUMBER,
+  DATE,
+  DATE_TIME,
+  /** A time of day; a larger value is a duration or a timestamp. */
+  TIME,
+  /** A built-in format that is a date in some locales and a time in others. */
+  DATE_OR_TIME,
+  DURATION;
+
+  private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** The 1900 date system has a 29 February 1900, so earlier days count from one day later. */
+  private static final int FIRST_CORRECT_DAY = 61;
+
+  /** In a time format, fewer days are elapsed time and not a date in 1900. */
+  private static final int ELAPSED_DAYS_MAX = 366;
+
+  /** 1 January 10000. A spreadsheet shows no date from there on. */
+  private static final BigDecimal SERIAL_MAX = BigDecimal.valueOf(2_958_466);
+
+  /** Quoted and escaped literals, padding, colours, conditions and locales. */
+  private static final Pattern DECORATION =
+      Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+\\])[^\\]]*\\]");
+
+  /** The built-in formats of ECMA-376 part 1, 18.8.30, including the East Asian and Thai ones. */
+  static CellFormat builtIn(String id) {
+    return switch (id.matches("[0-9]{1,3}") ? Integer.parseInt(id) : 0) {
+      case 14, 15, 16, 17, 27, 28, 29, 30, 31, 36, 50, 51, 54, 57, 58, 71, 72, 73, 74, 81 -> DATE;
+      case 22, 77 -> DATE_TIME;
+      case 18, 19, 20, 21, 32, 33, 45, 47, 75, 76, 78, 80 -> TIME;
+      case 34, 35, 52, 53, 55, 56 -> DATE_OR_TIME;
+      case 46, 79 -> DURATION;
+      default -> NUMBER;
+    };
+  }
+
+  /** A custom format, as {@code yyyy-mm-dd}. */
+  static CellFormat ofCode(String code) {
+    String letters = DECORATION.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
+    if (letters.contains("[")) {
+      return DURATION;
+    }
+    boolean time = letters.contains("h") || letters.contains("s");
+    if (letters.contains("y") || letters.contains("d")) {
+      return time ? DATE_TIME : DATE;
+    }
+    if (time) {
+      return TIME;
+    }
+    return letters.contains("m") ? DATE : NUMBER;
+  }
+
+  /** Whether the number is a plain number in this format. */
+  boolean isNumber(BigDecimal number) {
+    return this == NUMBER || number.abs().compareTo(SERIAL_MAX) >= 0;
+  }
+
+  /** The value as a plain number, in ISO 8601, or as {@code hours:minutes:seconds}. */
+  String render(BigDecimal number, boolean date1904) {
+    if (isNumber(number)) {
+      BigDecimal bare = number.stripTrailingZeros();
+      return Math.abs(bare.scale()) < 30 ? bare.toPlainString() : bare.toString();
+    }
+    long millis =
+        number
+            .multiply(BigDecimal.valueOf(DAY_MILLIS))
+            .setScale(0, RoundingMode.HALF_UP)
+            .longValue();
+    long days = Math.floorDiv(millis, DAY_MILLIS);
+    if (this == DURATION
+        || (this == TIME && days < ELAPSED_DAYS_MAX)
+        || (this == DATE_OR_TIME && days == 0)) {
+      return (millis < 0 ? "-" : "") + clock(Math.abs(millis));
+    }
+    long ofDay = Math.floorMod(millis, DAY_MILLIS);
+    String date = date(days, date1904).toString();
+    return this == DATE_TIME || this == TIME || ofDay != 0 ? date + " " + clock(ofDay) : date;
+  }
+
+  private static LocalDate date(long days, boolean date1904) {
+    if (date1904) {
+      return LocalDate.of(1904, 1, 1).plusDays(days);
+    }
+    return LocalDate.of(1899, 12, days >= 0 && days < FIRST_CORRECT_DAY ? 31 : 30).plusDays(days);
+  }
+
+  private static String clock(long millis) {
+    Duration time = Duration.ofMillis(millis);
+    String clock =
+        String.format(
+            Locale.ROOT,
+            "%02d:%02d:%02d",
+            time.toHours(),
+            time.toMinutesPart(),
+            time.toSecondsPart());
+    return time.toMillisPart() == 0
+        ? clock
+        : String.format(Locale.ROOT, "%s.%03d", clock, time.toMillisPart());
+  }
+}

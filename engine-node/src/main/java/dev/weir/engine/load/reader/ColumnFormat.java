@@ -1,0 +1,217 @@
+package dev.weir.engine.load.reader;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the values of one column are read.
+ *
+ * @param type SQL type of the column, as {@code DECIMAL(12,2)}
+ * @param decimal sign of its numbers
+ * @param order of its dates
+ * @param pattern of its dates and times when one was said; null: any usual one
+ * @param zone of timestamps without an offset, and of a TIMESTAMP column; null: UTC
+ * @param base64 whether its bytes are written in Base64; otherwise as text
+ */
+public record ColumnFormat(
+    String type,
+    char decimal,
+    DateOrder order,
+    @Nullable DatePattern pattern,
+    @Nullable ZoneId zone,
+    boolean base64) {
+  /** A whole number that is shorter fits every type of them. */
+  private static final int SHORT_LENGTH = 10;
+
+  private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1", "on");
+  private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "0", "off");
+  private static final Set<String> SPECIAL =
+      Set.of("nan", "inf", "-inf", "+inf", "infinity", "-infinity", "+infinity");
+
+  /** The type without what is in brackets; lists have none of their own. */
+  String family() {
+    int bracket = type.indexOf('(');
+    return type.endsWith("]") ? "" : bracket < 0 ? type : type.substring(0, bracket);
+  }
+
+  /** Whether blanks around a value belong to it. */
+  boolean isText() {
+    return type.equals("VARCHAR") || (type.equals("BLOB") && !base64);
+  }
+
+  /** Whether an empty value in quotes is one, and not missing. */
+  boolean keepsEmpty() {
+    return type.equals("VARCHAR") || type.equals("BLOB");
+  }
+
+  /**
+   * The value as the SQL engine casts it to the type without loss.
+   *
+   * @param text without blanks around it, not empty
+   * @return null when it is no such value
+   */
+  @Nullable String read(String text) {
+    return switch (family()) {
+      case "BOOLEAN" -> truth(text);
+      case "INTEGER" -> whole(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
+      case "BIGINT" -> whole(text, Long.MIN_VALUE, Long.MAX_VALUE);
+      case "FLOAT", "DOUBLE" -> isSpecialNumber(text) ? text : NumberText.plain(text, decimal);
+      case "DECIMAL" -> exact(text);
+      case "DATE" -> date(text);
+      case "TIME" -> time(text);
+      case "BLOB" -> base64 ? bytes(text) : text;
+      case "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> timestamp(text);
+      case "", "STRUCT", "MAP" -> LongJsonNumbers.quote(text);
+      default -> text;
+    };
+  }
+
+  /** Whether the text can be bytes in Base64. */
+  static boolean isBase64(String text) {
+    int length = text.length();
+    if (length % 4 != 0) {
+      return false;
+    }
+    for (int i = 0; i < length; i++) {
+      char c = text.charAt(i);
+      boolean letter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
+      if (!letter && c != '+' && c != '/' && !(c == '=' && i >= length - 2)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** As the SQL engine writes bytes: {@code \\x0A}. */
+  private static @Nullable String bytes(String text) {
+    try {
+      return HexFormat.of().withPrefix("\\x").formatHex(Base64.getDecoder().decode(text));
+    } catch (IllegalArgumentException notBase64) {
+      return null;
+    }
+  }
+
+  /** Whether the text stands for no number, or one without an end. */
+  static boolean isSpecialNumber(String text) {
+    return text.length() < 10 && SPECIAL.contains(text.toLowerCase(Locale.ROOT));
+  }
+
+  private static @Nullable String truth(String text) {
+    String word = text.toLowerCase(Locale.ROOT);
+    if (TRUE.contains(word)) {
+      return "true";
+    }
+    return FALSE.contains(word) ? "false" : null;
+  }
+
+  private @Nullable String whole(String text, long min, long max) {
+    if (text.length() < SHORT_LENGTH && IsoText.isWhole(text)) {
+      return text;
+    }
+    String plain = NumberText.plain(text, decimal);
+    if (plain == null) {
+      return null;
+    }
+    try {
+      long number =
+          plain.length() < 19 && plain.indexOf('.') < 0 && plain.indexOf('e') < 0
+              ? Long.parseLong(plain)
+              : new BigDecimal(plain).longValueExact();
+      return number >= min && number <= max ? Long.toString(number) : null;
+    } catch (ArithmeticException | NumberFormatException notWhole) {
+      return null;
+    }
+  }
+
+  private @Nullable String exact(String text) {
+    String plain = NumberText.plain(text, decimal);
+    if (plain == null) {
+      return null;
+    }
+    int comma = type.indexOf(',');
+    int precision = Integer.parseInt(type.substring(type.indexOf('(') + 1, comma).strip());
+    int scale = Integer.parseInt(type.substring(comma + 1, type.length() - 1).strip());
+    if (plain.length() > 1_000) {
+      return null;
+    }
+    BigDecimal number = new BigDecimal(plain).setScale(scale, RoundingMode.HALF_UP);
+    return number.precision() <= precision ? number.toPlainString() : null;
+  }
+
+  @Nullable Moment moment(String text) {
+    return pattern == null ? Moment.parse(text, order) : pattern.parse(text);
+  }
+
+  private @Nullable String date(String text) {
+    if (pattern == null && IsoText.isDate(text)) {
+      return text;
+    }
+    Moment moment = moment(text);
+    if (moment == null) {
+      return special(text);
+    }
+    boolean midnight = moment.time() == null || moment.time().matches("[0:.]+");
+    return moment.date() != null && midnight ? iso(moment.date()) : null;
+  }
+
+  private @Nullable String time(String text) {
+    Moment moment = moment(text);
+    return moment == null || moment.date() != null ? null : moment.time();
+  }
+
+  private @Nullable String timestamp(String text) {
+    boolean instant = !type.equals("TIMESTAMP");
+    boolean local = zone == null || !instant;
+    if (local && pattern == null && (IsoText.isTimestamp(text) || IsoText.isDate(text))) {
+      return text;
+    }
+    Moment moment = moment(text);
+    if (moment == null) {
+      return special(text);
+    }
+    if (moment.date() == null) {
+      return null;
+    }
+    String time = moment.time() == null ? "00:00:00" : moment.time();
+    if (moment.zone() == null ? local : instant) {
+      return iso(moment.date()) + " " + time + (moment.zone() == null ? "" : moment.zone());
+    }
+    try {
+      LocalDateTime written = moment.date().atTime(LocalTime.parse(time));
+      ZoneId ofColumn = zone == null ? ZoneOffset.UTC : zone;
+      return moment.zone() == null
+          ? convert(written, ofColumn, ZoneOffset.UTC) + "+00:00"
+          : convert(written, ZoneOffset.of(moment.zone()), ofColumn);
+    } catch (DateTimeException invalidOffset) {
+      return null;
+    }
+  }
+
+  private static String convert(LocalDateTime time, ZoneId from, ZoneId to) {
+    ZonedDateTime converted = time.atZone(from).withZoneSameInstant(to);
+    return iso(converted.toLocalDate()) + " " + DateTimeFormatter.ISO_LOCAL_TIME.format(converted);
+  }
+
+  private static @Nullable String special(String text) {
+    return text.equalsIgnoreCase("infinity") || text.equalsIgnoreCase("-infinity") ? text : null;
+  }
+
+  private static String iso(LocalDate date) {
+    // Years beyond 9999 have a sign in ISO 8601, which the SQL engine does not know.
+    String text = date.toString();
+    return text.startsWith("+") ? text.substring(1) : text;
+  }
+}

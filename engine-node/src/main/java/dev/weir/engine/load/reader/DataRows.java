@@ -1,0 +1,122 @@
+package dev.weir.engine.load.reader;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cursor over the rows of data of a file: without the header, blank and drawn lines, and the rows
+ * that the options leave out. Not thread-safe.
+ */
+final class DataRows implements Closeable {
+  /** Skipped rows of totals whose lines are reported. */
+  private static final int TOTALS_LISTED_MAX = 10;
+
+  private final Rows rows;
+  private final Heading heading;
+  private final TextOptions options;
+  private final long end;
+  private final List<Long> totalsLines = new ArrayList<>();
+  private long totalsCount;
+  private long position;
+
+  /**
+   * @param end the number of rows after which the footer begins
+   */
+  DataRows(RowOrigin origin, Heading heading, TextOptions options, long end) throws IOException {
+    this.rows = origin.open(heading.isThere() ? heading.line() - 1 : 0, heading.names().size());
+    this.heading = heading;
+    this.options = options;
+    this.end = end;
+  }
+
+  /** The current row. */
+  Rows row() {
+    return rows;
+  }
+
+  /** Advances to the next row of data; false at the end. */
+  boolean next() throws IOException {
+    while (position < end && nextFilled()) {
+      if (position <= options.skipAfterHeader()) {
+        continue;
+      }
+      if (!Boolean.TRUE.equals(options.skipTotals()) || TotalsLabel.of(rows) == null) {
+        return true;
+      }
+      if (++totalsCount <= TOTALS_LISTED_MAX) {
+        totalsLines.add(rows.line());
+      }
+    }
+    return false;
+  }
+
+  private boolean nextFilled() throws IOException {
+    while (rows.next()) {
+      if (rows.isBlank() || rows.line() < heading.firstLine()) {
+        continue;
+      }
+      boolean odd = rows.size() != heading.names().size() || rows.line() == heading.firstLine();
+      if (!odd || rows.isQuoted(0) || !SampleRow.of(rows).isRule()) {
+        position++;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Consumes and counts the rows that remain, up to {@code countMax}. */
+  long countRemaining(long countMax) throws IOException {
+    long count = 0;
+    while (count < countMax && position < end && nextFilled()) {
+      count++;
+    }
+    return count;
+  }
+
+  /** Why the current row does not fit the header; null if it fits. */
+  @Nullable String fault() {
+    if (rows.fault() != null) {
+      return rows.fault();
+    }
+    int expected = heading.names().size();
+    int size = rows.size();
+    while (size > expected && rows.isMissing(size - 1)) {
+      size--;
+    }
+    if (size == expected) {
+      return null;
+    }
+    String found = size == 1 ? "there is 1 value" : "there are " + size + " values";
+    return found + " for " + expected + " columns";
+  }
+
+  /**
+   * A value for a column that is not text: without blanks around it, and with the decimal sign of
+   * the options if the file stores it as a number.
+   */
+  String bare(int index) {
+    String value = rows.value(index).strip();
+    boolean comma = options.decimal() != null && options.decimal() == ',';
+    return comma && rows.isNumber(index) ? value.replace('.', ',') : value;
+  }
+
+  /** Describes the rows of totals that were skipped so far; null if there are none. */
+  @Nullable String describeSkippedTotals() {
+    if (totalsCount == 0) {
+      return null;
+    }
+    String lines = String.join(", ", totalsLines.stream().map(String::valueOf).toList());
+    return totalsCount == 1
+        ? "1 row of totals is left out: line " + lines + "."
+        : "%d rows of totals are left out: lines %s%s"
+            .formatted(totalsCount, lines, totalsCount > totalsLines.size() ? ", …" : ".");
+  }
+
+  @Override
+  public void close() throws IOException {
+    rows.close();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.text.ParsePosition;
+import java.time.DateTimeException;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.format.SignStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** A format of dates and times in the letters of strptime: {@code %d.%m.%Y %H:%M}. */
+public record DatePattern(List<DateTimeFormatter> formatters) {
+
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS", Locale.ROOT);
+
+  /**
+   * @param texts formats, of which a value has one
+   * @throws WeirException BAD_REQUEST for a letter that is not known
+   */
+  static DatePattern of(List<String> texts) {
+    return new DatePattern(texts.stream().map(DatePattern::formatter).toList());
+  }
+
+  private static DateTimeFormatter formatter(String text) {
+    DateTimeFormatterBuilder format = new DateTimeFormatterBuilder().parseCaseInsensitive();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c != '%') {
+        format.appendLiteral(c);
+        continue;
+      }
+      i += i + 2 < text.length() && text.charAt(i + 1) == '-' ? 2 : 1;
+      append(format, i < text.length() ? text.charAt(i) : '%', text);
+    }
+    return format.toFormatter(Locale.ENGLISH).withResolverStyle(ResolverStyle.STRICT);
+  }
+
+  private static void append(DateTimeFormatterBuilder format, char letter, String text) {
+    switch (letter) {
+      case 'Y' -> format.appendValue(ChronoField.YEAR, 1, 7, SignStyle.NOT_NEGATIVE);
+      case 'y' -> format.appendValueReduced(ChronoField.YEAR, 2, 2, 1969);
+      case 'm' -> format.appendValue(ChronoField.MONTH_OF_YEAR, 1, 2, SignStyle.NOT_NEGATIVE);
+      case 'd' -> format.appendValue(ChronoField.DAY_OF_MONTH, 1, 2, SignStyle.NOT_NEGATIVE);
+      case 'H' -> format.appendValue(ChronoField.HOUR_OF_DAY, 1, 2, SignStyle.NOT_NEGATIVE);
+      case 'I' -> format.appendValue(ChronoField.CLOCK_HOUR_OF_AMPM, 1, 2, SignStyle.NOT_NEGATIVE);
+      case 'M' -> format.appendValue(ChronoField.MINUTE_OF_HOUR, 1, 2, SignStyle.NOT_NEGATIVE);
+      case 'S' -> format.appendValue(ChronoField.SECOND_OF_MINUTE, 1, 2, SignStyle.NOT_NEGATIVE);
+      case 'f', 'g', 'n' -> format.appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, false);
+      case 'p' -> format.appendPattern("a");
+      case 'b' -> format.appendPattern("MMM");
+      case 'B' -> format.appendPattern("MMMM");
+      case 'a' -> format.appendPattern("EEE");
+      case 'A' -> format.appendPattern("EEEE");
+      case 'z' -> format.appendPattern("[XXX][XX][X]");
+      case '%' -> format.appendLiteral('%');
+      default ->
+          throw new WeirException(
+              ErrorCode.BAD_REQUEST,
+              "the format " + text + " has %" + letter + ", which is not known",
+              "Letters: %Y %y %m %b %B %d %H %I %M %S %f %p %z; or say dmy, mdy or ymd.");
+    }
+  }
+
+  /** What {@code value} means in the first format that it has, or as ISO 8601; null: nothing. */
+  @Nullable Moment parse(String value) {
+    for (DateTimeFormatter formatter : formatters) {
+      ParsePosition end = new ParsePosition(0);
+      TemporalAccessor fields = formatter.parseUnresolved(value, end);
+      if (fields != null && end.getErrorIndex() < 0 && end.getIndex() == value.length()) {
+        try {
+          return moment(formatter.parse(value));
+        } catch (DateTimeException noSuchDay) {
+          return null;
+        }
+      }
+    }
+    return Moment.parse(value, DateOrder.YMD);
+  }
+
+  private static Moment moment(TemporalAccessor parsed) {
+    LocalTime time = parsed.query(TemporalQueries.localTime());
+    ZoneOffset zone = parsed.query(TemporalQueries.offset());
+    return new Moment(
+        parsed.query(TemporalQueries.localDate()),
+        time == null ? null : CLOCK.format(time),
+        zone == null ? null : zone.equals(ZoneOffset.UTC) ? "+00:00" : zone.getId());
+  }
+}

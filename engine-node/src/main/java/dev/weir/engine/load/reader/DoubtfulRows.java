@@ -1,0 +1,206 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows that probably are not data: totals, a line of units, a footer. They are loaded,
+ * with a warning that names the option that leaves them out. Not thread-safe.
+ */
+final class DoubtfulRows {
+  /** Warnings about rows of totals; the option applies to all such rows. */
+  private static final int TOTALS_MAX = 3;
+
+  /** The last row of a longer file is not compared with the rows above it. */
+  private static final int COMPARED_ROWS_MAX = 20_000;
+
+  /** In fewer rows a sum is often a coincidence, as in 10, 20, 30. */
+  private static final int ADDENDS_MIN = 3;
+
+  private static final double SUM_TOLERANCE = 1e-9;
+
+  /**
+   * A doubtful row.
+   *
+   * @param text its label or its values
+   * @param kind as in "looks like a row of totals"
+   * @param option that leaves it out, with {@code value}
+   */
+  record Doubt(long line, String text, String kind, FileOption option, String value) {
+    String advice(FileOption.Tool tool) {
+      return "Leave it out with " + option.with(value, tool) + ".";
+    }
+  }
+
+  private final TextOptions options;
+  private final Map<Long, Doubt> doubts = new TreeMap<>();
+
+  /** Of each column, over all rows but the last. */
+  private final double[] sums;
+
+  private final int[] addends;
+  private final int[] texts;
+  private @Nullable SampleRow first;
+  private @Nullable SampleRow last;
+  private boolean hasSparseRows;
+  private long count;
+
+  DoubtfulRows(TextOptions options, int width) {
+    this.options = options;
+    this.sums = new double[width];
+    this.addends = new int[width];
+    this.texts = new int[width];
+  }
+
+  /** Examines the next row of data, which has a value for each column. */
+  void add(Rows row) {
+    count++;
+    String label = options.skipTotals() == null ? TotalsLabel.of(row) : null;
+    if (label != null && doubts.size() < TOTALS_MAX) {
+      put(new Doubt(row.line(), label, "a row of totals", FileOption.TOTALS, "skip"));
+    }
+    if (count > COMPARED_ROWS_MAX) {
+      last = null;
+      return;
+    }
+    if (last != null) {
+      accumulate(last);
+    }
+    last = SampleRow.of(row);
+    first = first == null ? last : first;
+  }
+
+  private void accumulate(SampleRow row) {
+    hasSparseRows |= row.filled() == 1;
+    for (int i = 0; i < sums.length; i++) {
+      Double number = number(row.values().get(i));
+      if (number == null) {
+        texts[i] += row.values().get(i).isEmpty() ? 0 : 1;
+      } else if (number != 0) {
+        sums[i] += number;
+        addends[i]++;
+      }
+    }
+  }
+
+  /** Examines the first and the last row, after all rows were added. */
+  void finish() {
+    SampleRow end = last;
+    if (end != null && count > 1) {
+      if (options.skipTotals() == null && isSum(end)) {
+        put(doubt(end, "a row of totals", FileOption.SKIP_FOOTER, options.skipFooter() + 1));
+      } else if (isFooter(end)) {
+        put(doubt(end, "a footer", FileOption.SKIP_FOOTER, options.skipFooter() + 1));
+      }
+      accumulate(end);
+    }
+    if (first != null && count > 1 && isUnits(first)) {
+      int rows = options.skipAfterHeader() + 1;
+      put(doubt(first, "a line of units", FileOption.SKIP_AFTER_HEADER, rows));
+    }
+  }
+
+  private void put(Doubt doubt) {
+    doubts.putIfAbsent(doubt.line(), doubt);
+  }
+
+  private static Doubt doubt(SampleRow row, String kind, FileOption option, int rows) {
+    String text =
+        row.values().stream().filter(value -> !value.isEmpty()).collect(Collectors.joining(", "));
+    return new Doubt(row.line(), text, kind, option, Integer.toString(rows));
+  }
+
+  /** Whether each number of the row is the sum of its column, whatever the label is. */
+  private boolean isSum(SampleRow row) {
+    if (row.values().stream().anyMatch(Moment::isMoment)) {
+      return false;
+    }
+    // A row of data has its key in the first column, so an empty cell there is evidence too.
+    int addendsMin = row.values().getFirst().isEmpty() ? 2 : ADDENDS_MIN;
+    boolean found = false;
+    for (int i = 0; i < sums.length; i++) {
+      Double number = number(row.values().get(i));
+      if (number != null) {
+        if (Math.abs(number - sums[i]) > SUM_TOLERANCE * Math.abs(number)) {
+          return false;
+        }
+        found |= addends[i] >= addendsMin;
+      }
+    }
+    return found;
+  }
+
+  /** Whether the row alone has nothing but a sentence in its first column. */
+  private boolean isFooter(SampleRow row) {
+    String text = row.values().getFirst();
+    return !hasSparseRows
+        && row.filled() == 1
+        && Arrays.stream(addends).anyMatch(numbers -> numbers > 0)
+        && !Heading.isTyped(text)
+        && (addends[0] > 0 ? !text.isEmpty() : text.split("\\s+", -1).length > 2);
+  }
+
+  /** Whether the row has no number, and text above a column of numbers. */
+  private boolean isUnits(SampleRow row) {
+    if (row.values().stream().anyMatch(Heading::isTyped)) {
+      return false;
+    }
+    for (int i = 0; i < sums.length; i++) {
+      String value = row.values().get(i);
+      boolean unit =
+          !value.isEmpty()
+              && !options.missing().contains(value)
+              && !ColumnFormat.isSpecialNumber(value)
+              && !ColumnStudy.NULL_MARKERS.contains(value.toLowerCase(Locale.ROOT));
+      if (unit && addends[i] >= texts[i]) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private @Nullable Double number(String value) {
+    char decimal = options.decimal() == null ? '.' : options.decimal();
+    String plain = NumberText.plain(value, decimal);
+    plain = plain == null ? NumberText.plain(value, decimal == '.' ? ',' : '.') : plain;
+    return plain == null ? null : Double.valueOf(plain);
+  }
+
+  @Nullable Doubt find(long line) {
+    return doubts.get(line);
+  }
+
+  /** Withdraws the warning about a row that is not loaded. */
+  void reject(long line) {
+    doubts.remove(line);
+  }
+
+  List<FileNote> notes() {
+    List<FileNote> notes = new ArrayList<>();
+    for (Doubt doubt : doubts.values()) {
+      String keep =
+          doubt.option() == FileOption.TOTALS
+              ? " If it is data, specify " + FileOption.TOTALS.with("keep", options.tool()) + "."
+              : "";
+      notes.add(
+          Notes.warning(
+              "%s%s looks like %s and is loaded as data. %s%s"
+                  .formatted(
+                      Notes.place(doubt.line(), ""),
+                      Notes.quoted(doubt.text()),
+                      doubt.kind(),
+                      doubt.advice(options.tool()),
+                      keep),
+              doubt.option()));
+    }
+    return notes;
+  }
+}

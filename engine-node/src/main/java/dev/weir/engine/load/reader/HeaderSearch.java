@@ -1,0 +1,308 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Finds the header among the first rows of a file. Lines above it are titles and comments. */
+final class HeaderSearch {
+  private static final int SEARCHED_MAX = 100;
+  private static final int TITLES_MAX = 5;
+  private static final int NONE = -1;
+
+  private final RowOrigin origin;
+  private final List<SampleRow> rows;
+  private final Set<String> known;
+  private final TextOptions options;
+  private final int width;
+
+  private HeaderSearch(
+      RowOrigin origin, List<SampleRow> rows, Set<String> known, TextOptions options) {
+    this.origin = origin;
+    this.rows = rows;
+    this.known = known;
+    this.options = options;
+    Map<Integer, Integer> sizes = new HashMap<>();
+    rows.forEach(row -> sizes.merge(row.size(), 1, Integer::sum));
+    this.width = SyntaxFinder.usual(sizes);
+  }
+
+  /**
+   * @param known names, in lower case, that the file's columns probably have
+   * @throws WeirException BAD_INPUT_FILE if the line that the options name is empty
+   */
+  static Heading find(RowOrigin origin, Set<String> known, TextOptions options) throws IOException {
+    int line = options.headerLine();
+    List<SampleRow> sample = origin.sample(Math.max(0, line - 1));
+    if (line > 0) {
+      if (sample.isEmpty() || sample.getFirst().line() != line) {
+        throw new WeirException(
+            ErrorCode.BAD_INPUT_FILE,
+            "line " + line + " is empty or left out, so it cannot be the header",
+            "Nothing was loaded. Correct " + FileOption.HEADER_LINE.name(options.tool()) + ".");
+      }
+      return new HeaderSearch(origin, sample, known, options).at(0, List.of());
+    }
+    List<SampleRow> rows = sample.stream().filter(row -> !row.isRule()).toList();
+    return rows.isEmpty()
+        ? new Heading(0, 1, List.of(), List.of())
+        : new HeaderSearch(origin, rows, known, options).find();
+  }
+
+  private Heading find() throws IOException {
+    int first = first();
+    if (Boolean.FALSE.equals(options.header())) {
+      return withoutHeader(first);
+    }
+    int named = named();
+    if (named != NONE) {
+      return at(named, aboutSkipped(named, true, false));
+    }
+    int found = belowTitles(first);
+    if (found == NONE && first > 0 && isHashHeader(first - 1)) {
+      found = first - 1;
+    }
+    if (found == NONE && (options.header() != null || looksNamed(first))) {
+      found = first;
+    }
+    if (found == NONE) {
+      return withoutHeader(first);
+    }
+    List<FileNote> notes = new ArrayList<>(aboutSkipped(found, true, !isAboveTyped(found)));
+    if (options.header() == null) {
+      notes.addAll(aboutValueAsName(rows.get(found)));
+    }
+    return at(found, notes);
+  }
+
+  private Heading at(int index, List<FileNote> notes) throws IOException {
+    SampleRow row = rows.get(index);
+    // Many files end every row with a delimiter; others have a last column without a name.
+    boolean ended = row.size() > 1 && row.values().getLast().isEmpty() && !usesLastColumn(row);
+    List<String> names = Heading.unique(row.values().subList(0, row.size() - (ended ? 1 : 0)));
+    return new Heading(row.line(), row.line() + 1, names, notes);
+  }
+
+  private boolean usesLastColumn(SampleRow header) throws IOException {
+    if (header.size() != width) {
+      return false;
+    }
+    try (Rows all = origin.open(header.line() - 1, width)) {
+      while (all.next()) {
+        if (all.size() == width && all.fault() == null && !all.value(width - 1).isBlank()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private Heading withoutHeader(int first) {
+    int start = first;
+    // Without a header there are no titles: a row with one value is data with missing values.
+    while (start > 0 && isSparseData(rows.get(start - 1), rows.get(first))) {
+      start--;
+    }
+    return new Heading(
+        0,
+        rows.get(start).line(),
+        IntStream.range(0, width).mapToObj(index -> "column" + index).toList(),
+        aboutSkipped(start, false, false));
+  }
+
+  private boolean isSparseData(SampleRow row, SampleRow data) {
+    return row.size() == width
+        && data.size() == width
+        && !row.values().getFirst().startsWith("#")
+        && IntStream.range(0, width)
+            .filter(i -> !row.values().get(i).isEmpty())
+            .allMatch(
+                i -> Heading.isTyped(row.values().get(i)) == Heading.isTyped(data.values().get(i)));
+  }
+
+  /**
+   * A warning about the first skipped line that may be data or the header.
+   *
+   * @param index of the header, or of the first row of data
+   * @param uncertain whether only its position marks the row as the header
+   */
+  private List<FileNote> aboutSkipped(int index, boolean header, boolean uncertain) {
+    for (SampleRow row : rows.subList(0, index)) {
+      boolean comment = row.isRemark(width);
+      boolean doubtful =
+          comment
+              ? (uncertain || !header) && row.size() == width && row.filled() == width
+              : row.filled() > 1 || !header;
+      if (doubtful) {
+        FileOption.Tool tool = options.tool();
+        String message =
+            "%s%s is above the %s and is left out. Confirm this with %s, or make it the header with"
+                + " %s.";
+        return List.of(
+            Notes.warning(
+                message.formatted(
+                    Notes.place(row.line(), ""),
+                    Notes.quoted(String.join(", ", row.values())),
+                    header ? "header" : "data",
+                    FileOption.SKIP.with(Long.toString(rows.get(index).line() - 1), tool),
+                    FileOption.HEADER_LINE.with(Long.toString(row.line()), tool)),
+                FileOption.HEADER_LINE));
+      }
+    }
+    return List.of();
+  }
+
+  /** A warning if the header has more numbers than names, as the first row of data would. */
+  private List<FileNote> aboutValueAsName(SampleRow header) {
+    List<String> values = header.values().stream().filter(HeaderSearch::isValue).toList();
+    if (values.size() * 2 < header.filled()) {
+      return List.of();
+    }
+    return List.of(
+        Notes.warning(
+            "%s%s is read as the name of a column. If the file has no header, specify %s."
+                .formatted(
+                    Notes.place(header.line(), ""),
+                    Notes.quoted(values.isEmpty() ? "" : values.getFirst()),
+                    FileOption.HEADER.with("false", options.tool())),
+            FileOption.HEADER));
+  }
+
+  /** The first row that can be a header or data: of the usual size, and more than a title. */
+  private int first() {
+    for (int i = 0; i < Math.min(SEARCHED_MAX, rows.size()); i++) {
+      SampleRow row = rows.get(i);
+      boolean title = width > 2 && row.filled() == 1 && i + 1 < rows.size();
+      if (row.size() == width && !title && !row.isRemark(width)) {
+        return i;
+      }
+    }
+    return 0;
+  }
+
+  /**
+   * The row that has the most of the known names. Part of them are enough only where no data can be
+   * above, because a value may be the name of a column, too.
+   */
+  private int named() {
+    int best = NONE;
+    long most = 0;
+    boolean titles = true;
+    for (int i = 0; i < Math.min(SEARCHED_MAX, rows.size()); i++) {
+      SampleRow row = rows.get(i);
+      long count = countKnown(row);
+      boolean all = count > 1 && count == row.filled();
+      boolean half = titles && (count * 2 >= row.filled() || count * 2 >= known.size());
+      if (count > most && (all || half)) {
+        best = i;
+        most = count;
+      }
+      boolean sparse = row.filled() == 1 || row.filled() * 2 <= row.size();
+      titles &= row.values().getFirst().startsWith("#") || (width > 1 && sparse);
+    }
+    return best;
+  }
+
+  private long countKnown(SampleRow row) {
+    return row.values().stream()
+        .map(value -> value.toLowerCase(Locale.ROOT))
+        .distinct()
+        .filter(known::contains)
+        .count();
+  }
+
+  /** The row of names, which may be below a row that names groups of columns. */
+  private int belowTitles(int first) {
+    for (int i = first; i < Math.min(rows.size() - 1, first + TITLES_MAX); i++) {
+      if (isAboveTyped(i)) {
+        return i;
+      }
+      if (rows.get(i).filled() * 2 > rows.get(i).size()) {
+        return NONE;
+      }
+    }
+    return NONE;
+  }
+
+  /** Whether a row that starts like a comment names the columns, as in {@code # time,value}. */
+  private boolean isHashHeader(int index) {
+    SampleRow row = rows.get(index);
+    return row.values().getFirst().startsWith("#")
+        && row.size() == width
+        && row.filled() == width
+        && row.values().stream().noneMatch(HeaderSearch::isValue)
+        && (known.isEmpty() || options.header() != null || countKnown(row) > 0)
+        && isAboveTyped(index);
+  }
+
+  /** Whether there is a column of numbers or dates in which the row alone has a text. */
+  private boolean isAboveTyped(int index) {
+    SampleRow row = rows.get(index);
+    return canBeNames(index)
+        && IntStream.range(0, row.size())
+            .anyMatch(
+                column ->
+                    !Heading.isTyped(row.values().get(column))
+                        && !row.values().get(column).isEmpty()
+                        && isTyped(valuesBelow(index, column)));
+  }
+
+  /** A header may repeat a name, but a row with repetitions needs more evidence than others. */
+  private boolean canBeNames(int index) {
+    SampleRow row = rows.get(index);
+    List<String> names = row.values().stream().filter(value -> !value.isEmpty()).toList();
+    if (new HashSet<>(names).size() == names.size()) {
+      return true;
+    }
+    return (known.isEmpty() || countKnown(row) > 0)
+        && names.stream().noneMatch(HeaderSearch::isValue)
+        && names.stream()
+            .noneMatch(name -> ColumnStudy.NULL_MARKERS.contains(name.toLowerCase(Locale.ROOT)))
+        && IntStream.range(0, row.size())
+            .noneMatch(column -> valuesBelow(index, column).contains(row.values().get(column)));
+  }
+
+  private static boolean isTyped(List<String> values) {
+    return !values.isEmpty() && values.stream().allMatch(Heading::isTyped);
+  }
+
+  private List<String> valuesBelow(int index, int column) {
+    return rows.subList(index + 1, rows.size()).stream()
+        .filter(row -> column < row.size() && !row.values().get(column).isEmpty())
+        .map(row -> row.values().get(column))
+        .toList();
+  }
+
+  /** Whether a row above which there is none can be names: of texts, or of years over counts. */
+  private boolean looksNamed(int index) {
+    SampleRow row = rows.get(index);
+    for (int i = 0; i < row.size(); i++) {
+      List<String> below = valuesBelow(index, i);
+      String name = row.values().get(i);
+      boolean year = isYear(name) && !below.stream().allMatch(HeaderSearch::isYear);
+      if (isTyped(below) && !year) {
+        return false;
+      }
+    }
+    return canBeNames(index);
+  }
+
+  /** Whether the text is a number or a date, and not a year, which often names a column. */
+  private static boolean isValue(String text) {
+    return Heading.isTyped(text) && !isYear(text);
+  }
+
+  private static boolean isYear(String value) {
+    return value.matches("(1[89]|20|21)[0-9]{2}");
+  }
+}

@@ -1,0 +1,179 @@
+package dev.weir.engine.load.reader;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Objects of JSON as rows: an array of them, or one after the other.
+ *
+ * @param columns of each key, by its place
+ * @param count of the complete objects
+ */
+record JsonObjects(
+    TextSource source, Map<String, Integer> columns, long count, FileOption.Tool tool)
+    implements RowOrigin {
+  /** Far more than a table may have columns. */
+  private static final int KEYS_MAX = 20_000;
+
+  /** Accepts NaN and Infinity, which Python writes, and the liberties of hand-edited files. */
+  static final JsonFactory JSON =
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+          .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+          .build();
+
+  /**
+   * Looks at the keys of every object: one may have a key that no other has.
+   *
+   * @param partial whether the file may end anywhere; the objects before that point are its rows
+   */
+  static JsonObjects of(Path file, TextOptions options, boolean partial) throws IOException {
+    TextSource source = TextSource.of(file, options.encoding());
+    Map<String, String> all = new LinkedHashMap<>();
+    Set<String> together = new HashSet<>();
+    long count = 0;
+    try (JsonParser parser = JSON.createParser(source.reader())) {
+      try {
+        for (; nextObject(parser); count++) {
+          readKeys(parser, all, together);
+        }
+      } catch (JsonProcessingException failure) {
+        if (!partial || count == 0 || !(failure instanceof JsonEOFException)) {
+          throw JsonSyntaxError.of(failure, parser);
+        }
+      }
+    } catch (IOException failure) {
+      throw source.unreadable(failure);
+    }
+    return new JsonObjects(source, columns(all, together), count, options.tool());
+  }
+
+  private static void readKeys(JsonParser parser, Map<String, String> all, Set<String> together)
+      throws IOException {
+    Set<String> ofRow = new HashSet<>();
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      String key = parser.currentName();
+      String plain = key.toLowerCase(Locale.ROOT);
+      all.putIfAbsent(key, plain);
+      if (!ofRow.add(plain)) {
+        together.add(plain);
+      }
+      if (all.size() > KEYS_MAX) {
+        throw new WeirException(
+            ErrorCode.TOO_MANY_COLUMNS,
+            Notes.place(parser.currentTokenLocation().getLineNr(), "")
+                + "the objects have more than %d different keys".formatted(KEYS_MAX),
+            "Nothing was loaded. Each key becomes a column; write one object for each row.");
+      }
+      parser.nextToken();
+      parser.skipChildren();
+    }
+  }
+
+  /**
+   * Keys that differ only in case are one column when no object has more than one of them: programs
+   * write one key now so, now so. Otherwise each has its own.
+   */
+  private static Map<String, Integer> columns(Map<String, String> keys, Set<String> together) {
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    Map<String, Integer> shared = new HashMap<>();
+    int count = 0;
+    for (Map.Entry<String, String> key : keys.entrySet()) {
+      Integer known = together.contains(key.getValue()) ? null : shared.get(key.getValue());
+      columns.put(key.getKey(), known == null ? count : known);
+      if (known == null) {
+        shared.put(key.getValue(), count++);
+      }
+    }
+    return columns;
+  }
+
+  /** Goes into the next object; false at the end. */
+  static boolean nextObject(JsonParser parser) throws IOException {
+    JsonToken token = parser.nextToken();
+    while (token == JsonToken.START_ARRAY && parser.getParsingContext().getNestingDepth() == 1
+        || token == JsonToken.END_ARRAY) {
+      token = parser.nextToken();
+    }
+    if (token != null && token != JsonToken.START_OBJECT) {
+      throw new WeirException(
+          ErrorCode.BAD_INPUT_FILE,
+          Notes.place(parser.currentTokenLocation().getLineNr(), "")
+              + Notes.quoted(parser.getText())
+              + " is not an object",
+          "Nothing was loaded. Every row is an object: {\"id\": 1}.");
+    }
+    return token != null;
+  }
+
+  List<String> names() {
+    List<String> names = new ArrayList<>();
+    columns.forEach(
+        (key, index) -> {
+          if (index == names.size()) {
+            names.add(key);
+          }
+        });
+    return Heading.unique(names);
+  }
+
+  @Override
+  public Rows open(long linesAbove, int width) throws IOException {
+    return new JsonRows(source, columns, width, count);
+  }
+
+  /** The heading that a text would have. */
+  @Override
+  public List<SampleRow> sample(long linesAbove) {
+    return columns.isEmpty() ? List.of() : List.of(new SampleRow(1, names()));
+  }
+
+  @Override
+  public boolean isTyped() {
+    return true;
+  }
+
+  @Override
+  public Map<FileOption, String> found() {
+    return Map.of(FileOption.ENCODING, source.charset().name().toLowerCase(Locale.ROOT));
+  }
+
+  @Override
+  public List<FileNote> notes() {
+    return source.notes(tool);
+  }
+
+  @Override
+  public String delimiter() {
+    return ",";
+  }
+
+  @Override
+  public WeirException unreadable(IOException failure) {
+    return failure instanceof JsonProcessingException json
+        ? JsonSyntaxError.of(json, null)
+        : source.unreadable(failure);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.weir.engine.load.reader;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
+/**
+ * Protects the digits of numbers in JSON. The SQL engine parses a JSON number with a fraction or an
+ * exponent as a double, but casts a string directly to the column's type. Stateless.
+ */
+final class LongJsonNumbers {
+  /** More than the 15 digits that every double retains, or an exponent near its limits. */
+  private static final Pattern CANDIDATE = Pattern.compile("\\d[\\d.]{15}|\\d[eE][-+]?\\d{3}");
+
+  private LongJsonNumbers() {}
+
+  /** Turns the numbers that a double would change into strings. Other text is returned as is. */
+  static String quote(String json) {
+    if (!CANDIDATE.matcher(json).find()) {
+      return json;
+    }
+    StringWriter text = new StringWriter();
+    boolean changed = false;
+    try (JsonParser parser = JsonObjects.JSON.createParser(json);
+        JsonGenerator out = JsonObjects.JSON.createGenerator(text)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        if (!token.isNumeric()) {
+          out.copyCurrentEvent(parser);
+        } else if (token == JsonToken.VALUE_NUMBER_INT || survivesDouble(parser.getText())) {
+          out.writeNumber(parser.getText());
+        } else {
+          out.writeString(parser.getText());
+          changed = true;
+        }
+      }
+    } catch (IOException notJson) {
+      return json;
+    }
+    return changed ? text.toString() : json;
+  }
+
+  private static boolean survivesDouble(String number) {
+    try {
+      return ColumnFormat.isSpecialNumber(number)
+          || new BigDecimal(number).compareTo(BigDecimal.valueOf(Double.parseDouble(number))) == 0;
+    } catch (NumberFormatException outOfRange) {
+      return false;
+    }
+  }
+}

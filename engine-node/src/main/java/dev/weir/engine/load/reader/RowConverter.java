@@ -1,0 +1,91 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts rows to the plain form that the SQL engine casts without guessing, and records the first
+ * value of each column that loses precision. Not thread-safe.
+ */
+final class RowConverter {
+  /**
+   * Why a row cannot be read.
+   *
+   * @param column empty for the whole row
+   */
+  record Fault(String column, String reason) {}
+
+  private final List<String> names;
+  private final List<ColumnFormat> formats;
+  private final TextOptions options;
+  private final @Nullable String[] values;
+  private final Map<Integer, FileNote> losses = new TreeMap<>();
+
+  RowConverter(List<String> names, List<ColumnFormat> formats, TextOptions options) {
+    this.names = names;
+    this.formats = formats;
+    this.options = options;
+    this.values = new String[formats.size()];
+  }
+
+  /** Converts the current row into {@link #values}; null unless it cannot be read. */
+  @Nullable Fault convert(DataRows rows) {
+    String fault = rows.fault();
+    if (fault != null) {
+      return new Fault("", fault);
+    }
+    for (int i = 0; i < values.length; i++) {
+      ColumnFormat format = formats.get(i);
+      String text = present(rows, i, format);
+      String read = text == null ? null : format.read(text);
+      values[i] = read;
+      if (text == null) {
+        continue;
+      }
+      if (read == null) {
+        return new Fault(names.get(i), Notes.quoted(text) + " is no " + format.type());
+      }
+      String loss = losses.containsKey(i) ? null : PrecisionLoss.of(format, text, read);
+      if (loss != null) {
+        String place = Notes.place(rows.row().line(), names.get(i));
+        losses.put(i, Notes.warning(place + Notes.quoted(text) + " " + loss, null));
+      }
+    }
+    return null;
+  }
+
+  /** The values of the row that was converted last; the next row overwrites them. */
+  List<@Nullable String> values() {
+    return Arrays.asList(values);
+  }
+
+  List<FileNote> losses() {
+    return List.copyOf(losses.values());
+  }
+
+  /** The option that probably settles a fault in a value; null if none is known. */
+  @Nullable String advice(DataRows rows, Fault fault) {
+    int index = names.indexOf(fault.column());
+    if (index < 0 || !ColumnStudy.isPlaceholder(rows.bare(index))) {
+      return null;
+    }
+    return FileOption.NULL.with(rows.bare(index), options.tool());
+  }
+
+  /** The value, without blanks around it unless it is text; null when it is missing. */
+  private @Nullable String present(DataRows rows, int index, ColumnFormat format) {
+    if (rows.row().isMissing(index)) {
+      return null;
+    }
+    String bare = rows.bare(index);
+    if (options.missing().contains(bare) || (bare.isEmpty() && !format.keepsEmpty())) {
+      return null;
+    }
+    return format.isText() ? rows.row().value(index) : bare;
+  }
+}

@@ -1,0 +1,226 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FileOption.Tool;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was said about how a file is written; null: it is found out.
+ *
+ * @param header whether the first line has names
+ * @param missing texts of missing values
+ * @param encoding name of the character set
+ * @param decimal sign of numbers
+ * @param order of dates
+ * @param pattern of dates and times
+ * @param skip lines at the start that are left out
+ * @param headerLine the line of the header, from 1; 0: it is found out
+ * @param skipAfterHeader rows below the header that are left out
+ * @param skipFooter rows at the end that are left out
+ * @param skipTotals whether rows of totals are left out; null: they are loaded with a warning
+ * @param zone of timestamps without an offset
+ * @param rejectRows whether rows that cannot be read are left out
+ * @param sheet of a workbook
+ * @param tool whose words messages use
+ */
+public record TextOptions(
+    @Nullable Boolean header,
+    @Nullable String delimiter,
+    @Nullable Character quote,
+    @Nullable Character escape,
+    @Nullable Character comment,
+    Set<String> missing,
+    @Nullable String encoding,
+    @Nullable Character decimal,
+    @Nullable DateOrder order,
+    @Nullable DatePattern pattern,
+    int skip,
+    int headerLine,
+    int skipAfterHeader,
+    int skipFooter,
+    @Nullable Boolean skipTotals,
+    @Nullable ZoneId zone,
+    boolean rejectRows,
+    @Nullable String sheet,
+    Tool tool) {
+
+  /**
+   * @throws WeirException BAD_REQUEST for a value that cannot be
+   */
+  public static TextOptions of(Map<FileOption, String> said, Tool tool) {
+    Parser parser = new Parser(said, tool);
+    List<String> dates =
+        Stream.of(FileOption.DATE_FORMAT, FileOption.TIMESTAMP_FORMAT)
+            .map(said::get)
+            .filter(Objects::nonNull)
+            .toList();
+    DateOrder order = dates.isEmpty() ? null : order(dates.getFirst());
+    return new TextOptions(
+        parser.truth(FileOption.HEADER),
+        parser.delimiter(),
+        parser.character(FileOption.QUOTE),
+        parser.character(FileOption.ESCAPE),
+        parser.character(FileOption.COMMENT),
+        parser.missing(),
+        said.get(FileOption.ENCODING),
+        parser.decimal(),
+        order,
+        dates.isEmpty() || order != null ? null : DatePattern.of(dates),
+        parser.number(FileOption.SKIP),
+        parser.headerLine(),
+        parser.number(FileOption.SKIP_AFTER_HEADER),
+        parser.number(FileOption.SKIP_FOOTER),
+        parser.skipTotals(),
+        parser.zone(),
+        "report".equalsIgnoreCase(said.get(FileOption.ON_ERROR)),
+        said.get(FileOption.SHEET),
+        tool);
+  }
+
+  /** The syntax as far as it was said, otherwise the usual one. */
+  CsvSyntax syntax() {
+    char quotes = quote == null ? '"' : quote;
+    return new CsvSyntax(
+        delimiter == null ? "," : delimiter,
+        quotes,
+        escape == null ? quotes : escape,
+        comment == null ? 0 : comment,
+        false);
+  }
+
+  private static @Nullable DateOrder order(String text) {
+    return switch (text.toLowerCase(Locale.ROOT).replaceAll("[^a-z%]", "")) {
+      case "dmy", "ddmmyyyy", "ddmmyy" -> DateOrder.DMY;
+      case "mdy", "mmddyyyy", "mmddyy" -> DateOrder.MDY;
+      case "ymd", "yyyymmdd", "iso" -> DateOrder.YMD;
+      default -> null;
+    };
+  }
+
+  private record Parser(Map<FileOption, String> said, Tool tool) {
+
+    @Nullable Boolean truth(FileOption option) {
+      String value = said.get(option);
+      if (value == null) {
+        return null;
+      }
+      return switch (value.toLowerCase(Locale.ROOT)) {
+        case "true", "on", "1", "yes" -> true;
+        case "false", "off", "0", "no" -> false;
+        default -> throw refused(option, value);
+      };
+    }
+
+    @Nullable String delimiter() {
+      String value = said.get(FileOption.DELIMITER);
+      if (value == null) {
+        return null;
+      }
+      String text = value.equalsIgnoreCase("tab") ? "\t" : value.replace("\\t", "\t");
+      if (text.isEmpty() || text.length() > 8 || text.matches("(?s).*[\r\n\"].*")) {
+        throw refused(FileOption.DELIMITER, value);
+      }
+      return text;
+    }
+
+    /** An empty text is none: a character that no text has. */
+    @Nullable Character character(FileOption option) {
+      String value = said.get(option);
+      if (value == null) {
+        return null;
+      }
+      if (value.length() > 1) {
+        throw refused(option, value);
+      }
+      return value.isEmpty() ? Character.MAX_VALUE : value.charAt(0);
+    }
+
+    @Nullable Character decimal() {
+      String value = said.get(FileOption.DECIMAL);
+      if (value == null) {
+        return null;
+      }
+      return switch (value.toLowerCase(Locale.ROOT)) {
+        case "point", "." -> '.';
+        case "comma", "," -> ',';
+        default -> throw refused(FileOption.DECIMAL, value);
+      };
+    }
+
+    Set<String> missing() {
+      Set<String> texts = new HashSet<>();
+      if (said.containsKey(FileOption.NULL)) {
+        texts.add(said.get(FileOption.NULL));
+      }
+      if (said.containsKey(FileOption.NULL_VALUES)) {
+        Stream.of(said.get(FileOption.NULL_VALUES).split(",", -1))
+            .map(String::strip)
+            .forEach(texts::add);
+      }
+      return Set.copyOf(texts);
+    }
+
+    int headerLine() {
+      int line = number(FileOption.HEADER_LINE);
+      if (line == 0 && said.containsKey(FileOption.HEADER_LINE)) {
+        throw refused(FileOption.HEADER_LINE, "0");
+      }
+      if (line > 0 && Boolean.FALSE.equals(truth(FileOption.HEADER))) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            FileOption.HEADER_LINE.name(tool)
+                + " contradicts "
+                + FileOption.HEADER.with("false", tool),
+            "Specify only one of them.");
+      }
+      return line;
+    }
+
+    @Nullable Boolean skipTotals() {
+      String value = said.get(FileOption.TOTALS);
+      if (value == null) {
+        return null;
+      }
+      return switch (value.toLowerCase(Locale.ROOT)) {
+        case "skip" -> true;
+        case "keep" -> false;
+        default -> throw refused(FileOption.TOTALS, value);
+      };
+    }
+
+    @Nullable ZoneId zone() {
+      String value = said.get(FileOption.TIME_ZONE);
+      try {
+        return value == null ? null : ZoneId.of(value.equalsIgnoreCase("utc") ? "UTC" : value);
+      } catch (DateTimeException unknown) {
+        throw refused(FileOption.TIME_ZONE, String.valueOf(value));
+      }
+    }
+
+    int number(FileOption option) {
+      String value = said.getOrDefault(option, "0");
+      if (!value.matches("[0-9]{1,9}")) {
+        throw refused(option, value);
+      }
+      return Integer.parseInt(value);
+    }
+
+    private WeirException refused(FileOption option, String value) {
+      return new WeirException(
+          ErrorCode.BAD_REQUEST,
+          option.name(tool) + " cannot be '" + value + "'",
+          "It takes " + option.accepts() + ": " + option.description());
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import io.airlift.compress.zstd.ZstdInputStream;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackReader;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The text of a file, which may be compressed.
+ *
+ * @param guessed whether nothing marks the character set: another one may be meant
+ */
+record TextSource(Path file, Charset charset, boolean guessed) {
+  private static final int SAMPLE_BYTES = 1 << 20;
+  private static final char BYTE_ORDER_MARK = '\ufeff';
+  private static final int GZIP = 0x1f8b;
+  private static final int ZSTD = 0x28b52ffd;
+
+  /**
+   * Finds the character set, in all of the file: the first letter beyond ASCII may come late.
+   *
+   * @param said name of the character set; null: it is found out
+   * @throws WeirException BAD_INPUT_FILE for what is no text, BAD_REQUEST
+   */
+  static TextSource of(Path file, @Nullable String said) throws IOException {
+    byte[] start;
+    try (InputStream in = open(file)) {
+      start = in.readNBytes(SAMPLE_BYTES);
+    }
+    if (said != null) {
+      Charset named = Charsets.named(said);
+      if (!Charsets.canHaveLines(named, start)) {
+        throw Unreadable.because(new CharacterCodingException(), named);
+      }
+      return new TextSource(file, named, false);
+    }
+    Optional<Charset> marked = Charsets.marked(start);
+    if (marked.isPresent()) {
+      return new TextSource(file, marked.get(), false);
+    }
+    if (Charsets.isBinary(start)) {
+      throw new WeirException(
+          ErrorCode.BAD_INPUT_FILE,
+          "the file is no text: it has bytes that texts do not have",
+          "Nothing was loaded. Is it damaged, or of another format than its name says?");
+    }
+    byte[] foreign = firstNotUtf8(file);
+    return foreign.length == 0
+        ? new TextSource(file, StandardCharsets.UTF_8, false)
+        : new TextSource(file, Charsets.guess(foreign), true);
+  }
+
+  /** The part of the file that is the first to have bytes that UTF-8 cannot have; or nothing. */
+  private static byte[] firstNotUtf8(Path file) throws IOException {
+    try (InputStream in = open(file)) {
+      byte[] part = in.readNBytes(SAMPLE_BYTES);
+      while (part.length > 0) {
+        int end = Charsets.lastWhole(part);
+        if (!Charsets.canDecode(StandardCharsets.UTF_8, part, end)) {
+          return part;
+        }
+        byte[] more = in.readNBytes(SAMPLE_BYTES);
+        if (more.length == 0) {
+          return end < part.length ? part : more;
+        }
+        byte[] next = new byte[part.length - end + more.length];
+        System.arraycopy(part, end, next, 0, part.length - end);
+        System.arraycopy(more, 0, next, part.length - end, more.length);
+        part = next;
+      }
+      return part;
+    }
+  }
+
+  /** The bytes of the file, not compressed. */
+  static InputStream open(Path file) throws IOException {
+    BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+    in.mark(Integer.BYTES);
+    int first = 0;
+    for (byte one : in.readNBytes(Integer.BYTES)) {
+      first = first << Byte.SIZE | Byte.toUnsignedInt(one);
+    }
+    in.reset();
+    if (first == ZSTD) {
+      return new ZstdInputStream(in);
+    }
+    return first >>> Short.SIZE == GZIP ? new GZIPInputStream(in, 1 << 16) : in;
+  }
+
+  /** The text. Bytes that the character set cannot have make reading fail. */
+  Reader reader() throws IOException {
+    Reader reader =
+        new InputStreamReader(
+            open(file),
+            charset
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPORT)
+                .onUnmappableCharacter(CodingErrorAction.REPORT));
+    PushbackReader text = new PushbackReader(reader);
+    int first = text.read();
+    if (first >= 0 && first != BYTE_ORDER_MARK) {
+      text.unread(first);
+    }
+    return text;
+  }
+
+  /** The first part of the text, whole lines if there are any. */
+  String sample() throws IOException {
+    char[] text = new char[SAMPLE_BYTES];
+    int length = 0;
+    try (Reader reader = reader()) {
+      for (int read = reader.read(text, 0, text.length);
+          read > 0;
+          read = reader.read(text, length, text.length - length)) {
+        length += read;
+      }
+    }
+    String sample = new String(text, 0, length);
+    int end = Math.max(sample.lastIndexOf('\n'), sample.lastIndexOf('\r'));
+    return length == text.length && end > 0 ? sample.substring(0, end + 1) : sample;
+  }
+
+  /** A warning if the character set is a guess. */
+  List<FileNote> notes(FileOption.Tool tool) {
+    if (!guessed) {
+      return List.of();
+    }
+    return List.of(
+        Notes.warning(
+            "The file is not UTF-8 and is read as %s. If characters are wrong, specify %s."
+                .formatted(charset.name(), FileOption.ENCODING.name(tool)),
+            FileOption.ENCODING));
+  }
+
+  /** What it means that the file could not be read. */
+  WeirException unreadable(IOException failure) {
+    return Unreadable.because(failure, charset);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.weir.engine.load.reader;
+
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises a row of totals by its label. Stateless. */
+final class TotalsLabel {
+  private static final int LENGTH_MAX = 60;
+
+  /** The label is in one of the first columns. */
+  private static final int COLUMNS_MAX = 4;
+
+  private static final Set<String> LABELS =
+      Set.of(
+          ("total,totals,subtotal,subtotals,sub total,sub-total,grand total,grand totals,sum,summe,"
+                  + "gesamt,gesamtsumme,gesamtergebnis,zwischensumme,insgesamt,total général,"
+                  + "sous-total,total general,totale,totaal,totalt,summa,razem,итого,всего,"
+                  + "合計,合计,総計,总计,小計,小计,합계")
+              .split(",", -1));
+
+  private TotalsLabel() {}
+
+  /** The label of the current row; null if it is not a row of totals. */
+  static @Nullable String of(Rows row) {
+    for (int i = 0; i < Math.min(COLUMNS_MAX, row.size()); i++) {
+      String value = row.value(i).strip();
+      if (value.isEmpty() || value.length() > LENGTH_MAX || !Character.isLetter(value.charAt(0))) {
+        continue;
+      }
+      String label = value.toLowerCase(Locale.ROOT);
+      label = label.endsWith(":") ? label.substring(0, label.length() - 1).strip() : label;
+      // "North Total" may also be a name. As a subtotal, it leaves other cells empty.
+      boolean partial = label.startsWith("total ") || label.endsWith(" total");
+      if ((LABELS.contains(label) || (partial && hasEmptyCell(row))) && hasNumber(row)) {
+        return value;
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasEmptyCell(Rows row) {
+    return SampleRow.of(row).filled() < row.size();
+  }
+
+  private static boolean hasNumber(Rows row) {
+    return SampleRow.of(row).values().stream()
+        .anyMatch(
+            value -> NumberText.plain(value, '.') != null || NumberText.plain(value, ',') != null);
+  }
+}

@@ -1,0 +1,216 @@
+package dev.weir.engine.load.reader;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.Closeable;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * The zip archive of a workbook (ECMA-376): its sheets, shared strings and cell formats. Styles and
+ * shared strings are optional. Not thread-safe.
+ */
+final class WorkbookArchive implements Closeable {
+  /** Estimated heap of the shared strings, which cells refer to in any order. */
+  private static final long STRING_BYTES_MAX = 1L << 30;
+
+  private static final int STRING_OVERHEAD_BYTES = 48;
+
+  /** Of sheets, relationships and formats each; Excel allows 65,490 cell formats. */
+  private static final int ENTRIES_MAX = 1 << 20;
+
+  private static final String USUAL_WORKBOOK = "xl/workbook.xml";
+
+  /** A sheet and the path of its XML file. */
+  record Sheet(String name, String path, boolean hidden) {}
+
+  private record Relationship(String id, String type, String path) {}
+
+  private final ZipFile zip;
+  private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
+  private final List<Sheet> sheets = new ArrayList<>();
+  private List<Relationship> relationships = List.of();
+  private boolean date1904;
+
+  private WorkbookArchive(ZipFile zip) {
+    this.zip = zip;
+    for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+      entries.put(resolve("", entry.getName()), entry);
+    }
+  }
+
+  static WorkbookArchive open(Path file) throws IOException {
+    WorkbookArchive archive = new WorkbookArchive(ZipFile.builder().setPath(file).get());
+    try {
+      archive.readWorkbook();
+      return archive;
+    } catch (IOException | RuntimeException failure) {
+      archive.close();
+      throw failure;
+    }
+  }
+
+  private void readWorkbook() throws IOException {
+    String path = find(readRelationships(""), "officeDocument", USUAL_WORKBOOK).orElse("");
+    relationships = readRelationships(path);
+    Map<String, Relationship> byId = new HashMap<>();
+    relationships.forEach(relationship -> byId.put(relationship.id(), relationship));
+    try (XmlPart xml = part(path)) {
+      while (xml.nextElement()) {
+        if (xml.is("workbookPr")) {
+          // An extension list may hold a second element of this name, without the attribute.
+          date1904 |= List.of("1", "true").contains(xml.attribute("date1904", ""));
+        } else if (xml.is("sheet")) {
+          Relationship target = byId.get(xml.attribute("id", ""));
+          if (target != null && !target.type().endsWith("/chartsheet")) {
+            boolean hidden = !xml.attribute("state", "visible").equals("visible");
+            String name = XmlPart.unescape(xml.attribute("name", ""));
+            add(sheets, new Sheet(name, target.path(), hidden));
+          }
+        }
+      }
+    }
+  }
+
+  private List<Relationship> readRelationships(String source) throws IOException {
+    int slash = source.lastIndexOf('/') + 1;
+    String folder = source.substring(0, slash);
+    String path = folder + "_rels/" + source.substring(slash) + ".rels";
+    List<Relationship> found = new ArrayList<>();
+    if (!entries.containsKey(path)) {
+      return found;
+    }
+    try (XmlPart xml = part(path)) {
+      while (xml.nextElement()) {
+        if (xml.is("Relationship")) {
+          String target = resolve(folder, xml.attribute("Target", ""));
+          add(found, new Relationship(xml.attribute("Id", ""), xml.attribute("Type", ""), target));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** The path of the related file of a type, or the usual path; empty if the file is missing. */
+  private Optional<String> find(List<Relationship> among, String type, String usual) {
+    return among.stream()
+        .filter(relationship -> relationship.type().endsWith("/" + type))
+        .map(Relationship::path)
+        .findFirst()
+        .or(() -> Optional.of(usual))
+        .filter(entries::containsKey);
+  }
+
+  /** An absolute path in lower case: the format compares paths without case. */
+  private static String resolve(String folder, String target) {
+    String path = target.replace('\\', '/');
+    Deque<String> segments = new ArrayDeque<>();
+    for (String segment : (path.startsWith("/") ? path : folder + path).split("/", -1)) {
+      if (segment.equals("..")) {
+        segments.pollLast();
+      } else if (!segment.isEmpty() && !segment.equals(".")) {
+        segments.add(segment);
+      }
+    }
+    return String.join("/", segments).toLowerCase(Locale.ROOT);
+  }
+
+  List<Sheet> sheets() {
+    return List.copyOf(sheets);
+  }
+
+  /** Whether serial dates count from 1904 instead of 1900. */
+  boolean isDate1904() {
+    return date1904;
+  }
+
+  XmlPart part(String path) throws IOException {
+    ZipArchiveEntry entry = entries.get(path);
+    if (entry == null) {
+      throw new FileNotFoundException(path);
+    }
+    return new XmlPart(zip.getInputStream(entry));
+  }
+
+  List<String> readSharedStrings() throws IOException {
+    List<String> strings = new ArrayList<>();
+    Optional<String> path = find(relationships, "sharedStrings", "xl/sharedstrings.xml");
+    if (path.isEmpty()) {
+      return strings;
+    }
+    long bytesMax = Math.min(STRING_BYTES_MAX, Runtime.getRuntime().maxMemory() / 2);
+    long bytes = 0;
+    try (XmlPart xml = part(path.get())) {
+      while (xml.nextElement()) {
+        if (xml.is("si")) {
+          strings.add(xml.richText());
+          bytes += STRING_OVERHEAD_BYTES + strings.getLast().length();
+        }
+        if (bytes > bytesMax) {
+          throw new WeirException(
+              ErrorCode.BAD_INPUT_FILE,
+              "the strings of the workbook need more than " + (bytesMax >> 20) + " MB of memory",
+              "Nothing was loaded. Save the sheet as CSV and load that file.");
+        }
+      }
+    }
+    return strings;
+  }
+
+  /** The formats by the style index of a cell. */
+  List<CellFormat> readFormats() throws IOException {
+    Optional<String> path = find(relationships, "styles", "xl/styles.xml");
+    if (path.isEmpty()) {
+      return List.of();
+    }
+    List<Map.Entry<String, CellFormat>> custom = new ArrayList<>();
+    List<String> ids = new ArrayList<>();
+    try (XmlPart xml = part(path.get())) {
+      while (xml.nextElement()) {
+        if (xml.is("numFmts")) {
+          while (xml.nextIn("numFmts")) {
+            CellFormat format = CellFormat.ofCode(xml.attribute("formatCode", ""));
+            add(custom, Map.entry(xml.attribute("numFmtId", ""), format));
+          }
+        } else if (xml.is("cellXfs")) {
+          readFormatIds(xml, ids);
+        }
+      }
+    }
+    Map<String, CellFormat> byId = new HashMap<>();
+    custom.forEach(format -> byId.put(format.getKey(), format.getValue()));
+    return ids.stream().map(id -> byId.computeIfAbsent(id, CellFormat::builtIn)).toList();
+  }
+
+  private static void readFormatIds(XmlPart xml, List<String> ids) throws IOException {
+    while (xml.nextIn("cellXfs")) {
+      if (xml.is("xf")) {
+        add(ids, xml.attribute("numFmtId", "0"));
+      }
+    }
+  }
+
+  private static <T> void add(List<T> list, T entry) throws IOException {
+    if (list.size() == ENTRIES_MAX) {
+      throw new IOException("a list has more than " + ENTRIES_MAX + " entries");
+    }
+    list.add(entry);
+  }
+
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
+}

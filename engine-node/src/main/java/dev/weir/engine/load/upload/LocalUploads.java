@@ -1,0 +1,108 @@
+package dev.weir.engine.load.upload;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FilePreview;
+import dev.weir.contracts.query.FileUpload;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Uploads beside the gateway of this process: the body waits in a file for its COPY. */
+public final class LocalUploads implements FileUploads {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalUploads.class);
+
+  private final QueryGateway gateway;
+  private final UploadFolder uploads;
+  private final Previewer previewer;
+
+  public LocalUploads(QueryGateway gateway, UploadFolder uploads, Previewer previewer) {
+    this.gateway = gateway;
+    this.uploads = uploads;
+    this.previewer = previewer;
+  }
+
+  /** Says how a file that was sent would be loaded. */
+  @FunctionalInterface
+  public interface Previewer {
+    /**
+     * @throws InterruptedException when the process is stopping
+     */
+    FilePreview preview(FileUpload sent, Upload file) throws InterruptedException;
+  }
+
+  @Override
+  public QueryStatus load(FileUpload sent, InputStream body) throws IOException {
+    CopyStatement copy = CopyStatement.of(sent.table(), sent.format(), sent.options());
+    List<Upload> files = receive(sent, body);
+    try {
+      String sql = copy.from(files.stream().map(Upload::reference).toList());
+      QueryHandle query =
+          gateway.submit(QueryRequest.of(sent.caller(), sql, Origin.of(originOf(sent))));
+      discardAtEnd(query, files);
+      return query.status();
+    } catch (RuntimeException refused) {
+      files.forEach(this::discard);
+      throw refused;
+    }
+  }
+
+  private List<Upload> receive(FileUpload sent, InputStream body) throws IOException {
+    List<String> archive = sent.options().getOrDefault(CopyStatement.ARCHIVE, List.of());
+    if (archive.isEmpty()) {
+      return List.of(uploads.receive(sent.caller(), sent.fileName(), sent.bytes(), body));
+    }
+    if (!archive.getLast().equals("tar")) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "archive cannot be " + archive.getLast(),
+          "Send several files as a tar archive, with archive=tar.");
+    }
+    return uploads.receiveTar(sent.caller(), body);
+  }
+
+  @Override
+  public FilePreview preview(FileUpload sent, InputStream body) throws IOException {
+    Upload upload = uploads.receive(sent.caller(), sent.fileName(), sent.bytes(), body);
+    try {
+      return previewer.preview(sent, upload);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");
+    } finally {
+      uploads.discard(upload);
+    }
+  }
+
+  /** The command line says that it is one; whoever says nothing is a client of the REST API. */
+  private static Origin.Kind originOf(FileUpload sent) {
+    List<String> said = sent.options().getOrDefault(CopyStatement.ORIGIN, List.of());
+    return said.contains(Origin.Kind.CLI.name()) ? Origin.Kind.CLI : Origin.Kind.REST;
+  }
+
+  private void discardAtEnd(QueryHandle query, List<Upload> files) {
+    var unused =
+        query.follow(
+            status -> {
+              if (status.state().isFinal()) {
+                files.forEach(this::discard);
+              }
+            });
+  }
+
+  private void discard(Upload upload) {
+    try {
+      uploads.discard(upload);
+    } catch (IOException left) {
+      LOG.warn("upload.not_deleted id=" + upload.id(), left);
+    }
+  }
+}

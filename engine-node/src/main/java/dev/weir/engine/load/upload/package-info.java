@@ -1,0 +1,5 @@
+/** Files that callers send to be loaded into tables. */
+@NullMarked
+package dev.weir.engine.load.upload;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Databases outside Weir, whose tables queries read through JDBC. */
-@NullMarked
-package dev.weir.engine.outside;
-
-import org.jspecify.annotations.NullMarked;

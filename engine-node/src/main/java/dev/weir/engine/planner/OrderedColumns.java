@@ -1,0 +1,44 @@
+package dev.weir.engine.planner;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The columns that a query takes in their order, as with {@code *}: another order, or other
+ * columns, would give another answer under the same names. Pure.
+ */
+public final class OrderedColumns {
+  private OrderedColumns() {}
+
+  /**
+   * Names of the columns, keyed as in {@link
+   * dev.weir.engine.analyzer.resolve.ViewDefinition#ordered}.
+   */
+  public static Map<String, List<String>> of(
+      ParsedStatement statement, String defaultNamespace, Resolution resolution) {
+    NeededColumns needed = NeededColumns.of(statement);
+    Map<String, List<String>> columns = new TreeMap<>();
+    for (JsonNode node : statement.tables().keySet()) {
+      RelationKey key =
+          resolution.key(statement.tables().get(node), defaultNamespace, resolution.general());
+      ResolvedRelation relation = resolution.relations().get(key);
+      // What is pinned by itself never changes.
+      if (relation == null || !key.pin().equals(resolution.general())) {
+        continue;
+      }
+      if (resolution.caseVariants(key.name()).size() > 1) {
+        // Each variant has an entry, or a lookup would fall back to that of the lower-case one.
+        columns.put(relation.name().toString(), relation.columns());
+      } else if (needed.inOrder(node)) {
+        columns.put(relation.name().folded().toString(), relation.columns());
+      }
+    }
+    return columns;
+  }
+}

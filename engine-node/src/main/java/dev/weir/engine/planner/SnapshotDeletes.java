@@ -1,0 +1,71 @@
+package dev.weir.engine.planner;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.SharedLoads;
+import dev.weir.storage.iceberg.LocationGuard;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.StaticTableOperations;
+import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.io.FileIO;
+
+/**
+ * Which deletes belong to which data files, in snapshots of tables whose rows are deleted without
+ * their data files being rewritten (merge on read). What a snapshot has never changes, so it is
+ * kept once it was read. Thread-safe.
+ */
+final class SnapshotDeletes {
+  private record Key(String table, long snapshot) {}
+
+  private final FileIO io;
+  private final SharedLoads<Key, Map<String, List<DeleteFile>>> known;
+
+  /**
+   * @param filesMax data files with deletes that are kept
+   */
+  SnapshotDeletes(FileIO io, int filesMax) {
+    this.io = io;
+    this.known =
+        new SharedLoads<>(
+            Caffeine.newBuilder()
+                .maximumWeight(filesMax)
+                .<Key, Map<String, List<DeleteFile>>>weigher((key, files) -> files.size() + 1)
+                .build());
+  }
+
+  /** The deletes of each data file that has some, by its location. */
+  Map<String, List<DeleteFile>> of(ResolvedTable table, Snapshot snapshot) {
+    boolean none =
+        snapshot.deleteManifests(io).stream()
+            .noneMatch(manifest -> manifest.hasAddedFiles() || manifest.hasExistingFiles());
+    return none
+        ? Map.of()
+        : known.load(
+            new Key(table.metadata().uuid(), snapshot.snapshotId()), key -> read(table, snapshot));
+  }
+
+  private Map<String, List<DeleteFile>> read(ResolvedTable table, Snapshot snapshot) {
+    BaseTable all =
+        new BaseTable(new StaticTableOperations(table.metadata(), io), table.name().toString());
+    Map<String, List<DeleteFile>> deletes = new HashMap<>();
+    try (CloseableIterable<FileScanTask> files =
+        LocationGuard.planFiles(all.newScan().useSnapshot(snapshot.snapshotId()))) {
+      for (FileScanTask file : files) {
+        if (!file.deletes().isEmpty()) {
+          deletes.put(file.file().location(), List.copyOf(file.deletes()));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Map.copyOf(deletes);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.weir.engine.planner;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which columns of each table a statement may look at, by itself, through views, row filters, masks
+ * and the filters of the request; never too few. Pure.
+ */
+public final class StatementColumns {
+  private final Resolution resolution;
+  private final Function<String, @Nullable ParsedStatement> policyParser;
+  private final Map<RelationKey, Set<Integer>> columns = new HashMap<>();
+
+  private StatementColumns(
+      Resolution resolution, Function<String, @Nullable ParsedStatement> policyParser) {
+    this.resolution = resolution;
+    this.policyParser = policyParser;
+  }
+
+  /**
+   * @param filters of the request, by relation
+   * @param policyParser the syntax tree of {@code SELECT (expression)}, null for one that is broken
+   * @return ids of columns of each table; those inside of a column are not among them
+   */
+  public static Map<RelationKey, Set<Integer>> of(
+      ParsedStatement statement,
+      String defaultNamespace,
+      Resolution resolution,
+      Map<RelationKey, List<TableFilter>> filters,
+      Function<String, @Nullable ParsedStatement> policyParser) {
+    StatementColumns reader = new StatementColumns(resolution, policyParser);
+    reader.readAll(statement, defaultNamespace);
+    reader.readRestrictions(filters);
+    return reader.columns;
+  }
+
+  /**
+   * Their names, without those that only row filters and masks look at.
+   *
+   * @return by the name of the table, {@code namespace.table}
+   */
+  public static Map<String, List<String>> names(
+      ParsedStatement statement, String defaultNamespace, Resolution resolution) {
+    StatementColumns reader = new StatementColumns(resolution, unused -> null);
+    reader.readAll(statement, defaultNamespace);
+    Map<String, List<String>> names = new TreeMap<>();
+    reader.columns.forEach(
+        (key, ids) -> {
+          if (resolution.relations().get(key) instanceof ResolvedSource table) {
+            List<String> named =
+                table.schema().columns().stream()
+                    .filter(field -> ids.contains(field.fieldId()))
+                    .map(NestedField::name)
+                    .toList();
+            // It may be read as of several times.
+            names.merge(
+                table.name().toString(),
+                named,
+                (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
+          }
+        });
+    return names;
+  }
+
+  private void readAll(ParsedStatement statement, String defaultNamespace) {
+    read(statement, defaultNamespace, resolution.general());
+    for (ResolvedView view : resolution.views()) {
+      read(view.definition().statement(), view.definition().defaultNamespace(), view.pin());
+    }
+  }
+
+  private void read(ParsedStatement statement, String namespace, Pin pin) {
+    NeededColumns needed = NeededColumns.of(statement);
+    for (JsonNode node : statement.tables().keySet()) {
+      add(resolution.key(statement.tables().get(node), namespace, pin), needed.of(node));
+    }
+  }
+
+  private void readRestrictions(Map<RelationKey, List<TableFilter>> filters) {
+    resolution
+        .relations()
+        .forEach(
+            (key, relation) -> {
+              for (TableFilter filter : filters.getOrDefault(key, List.of())) {
+                add(key, filter.column()::equalsIgnoreCase);
+              }
+              relation.policy().getRowFiltersList().forEach(filter -> addExpression(key, filter));
+              relation
+                  .policy()
+                  .getColumnMasksMap()
+                  .values()
+                  .forEach(mask -> addExpression(key, mask));
+            });
+  }
+
+  private void addExpression(RelationKey key, String expression) {
+    ParsedStatement parsed = policyParser.apply(expression);
+    add(key, parsed == null ? column -> true : NeededColumns.of(parsed)::isNamed);
+  }
+
+  private void add(RelationKey key, Predicate<String> needed) {
+    if (resolution.relations().get(key) instanceof ResolvedSource table) {
+      Set<Integer> ids = columns.computeIfAbsent(key, unseen -> new HashSet<>());
+      for (NestedField field : table.schema().columns()) {
+        if (needed.test(field.name())) {
+          ids.add(field.fieldId());
+        }
+      }
+    }
+  }
+}

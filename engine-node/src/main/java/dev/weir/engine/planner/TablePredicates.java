@@ -1,0 +1,220 @@
+package dev.weir.engine.planner;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known of the rows that a statement needs of each table, from its WHERE and ON, the views
+ * on the way, row filters and the filters of the request. A table that is named more than once
+ * needs the rows of each time. Pure.
+ */
+public final class TablePredicates {
+  private final Resolution resolution;
+  private final List<@Nullable Object> parameters;
+  private final Function<String, @Nullable ParsedStatement> policyParser;
+  private final Map<RelationKey, Expression> predicates = new HashMap<>();
+
+  private TablePredicates(
+      Resolution resolution,
+      List<@Nullable Object> parameters,
+      Function<String, @Nullable ParsedStatement> policyParser) {
+    this.resolution = resolution;
+    this.parameters = parameters;
+    this.policyParser = policyParser;
+  }
+
+  /**
+   * @param filters of the request, by relation
+   * @param policyParser the syntax tree of {@code SELECT (row filter)}, null for one that is broken
+   * @return a predicate for each table; {@code alwaysTrue} when nothing is known
+   */
+  public static Map<RelationKey, Expression> of(
+      ParsedStatement statement,
+      String defaultNamespace,
+      Resolution resolution,
+      List<@Nullable Object> parameters,
+      Map<RelationKey, List<TableFilter>> filters,
+      Function<String, @Nullable ParsedStatement> policyParser) {
+    TablePredicates reader = new TablePredicates(resolution, parameters, policyParser);
+    reader.read(statement, defaultNamespace, resolution.general());
+    for (ResolvedView view : resolution.views()) {
+      reader.read(view.definition().statement(), view.definition().defaultNamespace(), view.pin());
+    }
+    reader.restrict(filters);
+    return reader.predicates;
+  }
+
+  private void read(ParsedStatement statement, String namespace, Pin pin) {
+    Map<JsonNode, Expression> found = new IdentityHashMap<>();
+    Deque<JsonNode> open = new ArrayDeque<>();
+    open.push(statement.root());
+    while (!open.isEmpty()) {
+      JsonNode node = open.pop();
+      if (SyntaxTree.text(node, "type").equals("SELECT_NODE") && node.has("from_table")) {
+        readSelect(node, statement, namespace, pin, found);
+      }
+      node.forEach(
+          child -> {
+            if (child.isContainerNode()) {
+              open.push(child);
+            }
+          });
+    }
+    for (Map.Entry<JsonNode, TableReference> entry : statement.tables().entrySet()) {
+      RelationKey key = resolution.key(entry.getValue(), namespace, pin);
+      Expression expression = found.getOrDefault(entry.getKey(), Expressions.alwaysTrue());
+      predicates.merge(key, expression, Expressions::or);
+    }
+  }
+
+  private void readSelect(
+      JsonNode select,
+      ParsedStatement statement,
+      String namespace,
+      Pin pin,
+      Map<JsonNode, Expression> found) {
+    FromClause from = FromClause.of(select);
+    for (JsonNode item : from.items()) {
+      TableReference reference = statement.tables().get(item);
+      if (reference == null
+          || !(resolution.find(reference, namespace, pin) instanceof ResolvedSource table)
+          || !SyntaxTree.texts(item, "column_name_alias").isEmpty()) {
+        continue;
+      }
+      ColumnScope scope = scope(from, item, table, statement, namespace, pin);
+      PredicateReader reader = new PredicateReader(scope, parameters);
+      Expression all = Expressions.alwaysTrue();
+      for (JsonNode condition : from.conditionsOf(item)) {
+        all = Expressions.and(all, reader.read(condition));
+      }
+      found.put(item, all);
+    }
+  }
+
+  /** Columns of {@code table} by the names that mean them and nothing else in this FROM. */
+  private ColumnScope scope(
+      FromClause from,
+      JsonNode item,
+      ResolvedSource table,
+      ParsedStatement statement,
+      String namespace,
+      Pin pin) {
+    return names -> {
+      String column = names.getLast();
+      boolean ours =
+          names.size() == 1
+              ? !from.isMerged(column)
+                  && from.items().stream()
+                      .noneMatch(
+                          other ->
+                              other != item && hasColumn(other, column, statement, namespace, pin))
+              : names.size() == 2
+                  && from.items().stream()
+                      .allMatch(
+                          other ->
+                              (other == item) == alias(other).equalsIgnoreCase(names.getFirst()));
+      return ours ? visible(table, column) : null;
+    };
+  }
+
+  /** What a FROM item is called. */
+  private static String alias(JsonNode item) {
+    String alias = SyntaxTree.text(item, "alias");
+    return alias.isEmpty() ? SyntaxTree.text(item, "table_name") : alias;
+  }
+
+  private boolean hasColumn(
+      JsonNode item, String column, ParsedStatement statement, String namespace, Pin pin) {
+    TableReference reference = statement.tables().get(item);
+    // Of anything but a table the engine knows the columns: a name in both is an error there.
+    return reference != null
+        && resolution.find(reference, namespace, pin) instanceof ResolvedSource table
+        && table.schema().caseInsensitiveFindField(column) != null;
+  }
+
+  /** A column whose stored values the statement sees: not one behind a mask. */
+  private static @Nullable NestedField visible(ResolvedSource table, String column) {
+    boolean masked =
+        table.policy().getColumnMasksMap().keySet().stream().anyMatch(column::equalsIgnoreCase);
+    return masked
+        ? null
+        : table.schema().columns().stream()
+            .filter(field -> field.name().equalsIgnoreCase(column))
+            .findFirst()
+            .map(field -> comparable(table, field))
+            .orElse(null);
+  }
+
+  /** Databases outside find a UUID by its text; metadata of files is not pruned by it. */
+  private static NestedField comparable(ResolvedSource table, NestedField field) {
+    return table instanceof ResolvedOutsideTable && field.type().typeId() == Type.TypeID.UUID
+        ? NestedField.optional(field.fieldId(), field.name(), Types.StringType.get())
+        : field;
+  }
+
+  private void restrict(Map<RelationKey, List<TableFilter>> filters) {
+    resolution
+        .relations()
+        .forEach(
+            (key, relation) -> {
+              if (relation instanceof ResolvedSource table) {
+                Expression all = rowFilter(table);
+                for (TableFilter filter : filters.getOrDefault(key, List.of())) {
+                  NestedField column = visible(table, filter.column());
+                  if (column != null) {
+                    all = Expressions.and(all, FilterPredicate.of(filter, column));
+                  }
+                }
+                predicates.merge(key, all, Expressions::and);
+              }
+            });
+  }
+
+  private Expression rowFilter(ResolvedSource table) {
+    if (table.policy().getRowFiltersCount() == 0) {
+      return Expressions.alwaysTrue();
+    }
+    // A row filter reads what is stored, masks or not.
+    ColumnScope scope =
+        names ->
+            names.size() != 1
+                ? null
+                : table.schema().columns().stream()
+                    .filter(field -> field.name().equalsIgnoreCase(names.getFirst()))
+                    .findFirst()
+                    .orElse(null);
+    List<Expression> any = new ArrayList<>();
+    for (String filter : table.policy().getRowFiltersList()) {
+      ParsedStatement parsed = policyParser.apply(filter);
+      any.add(
+          parsed == null
+              ? Expressions.alwaysTrue()
+              : new PredicateReader(scope, List.of())
+                  .read(parsed.root().path("select_list").path(0)));
+    }
+    return any.stream().reduce(Expressions.alwaysFalse(), Expressions::or);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.weir.engine.protocol.flight;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.arrow.flight.FlightStream;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.dictionary.Dictionary;
+import org.apache.arrow.vector.ipc.ArrowReader;
+import org.apache.arrow.vector.types.pojo.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** The batches of a Flight stream, as other libraries of Arrow read them. Not thread-safe. */
+final class FlightRows extends ArrowReader {
+  private final FlightStream stream;
+  private boolean waiting;
+  private @Nullable RuntimeException failure;
+
+  /**
+   * @param stream stays with the caller
+   * @param begun whether its first batch has been read, and is to be read here
+   */
+  FlightRows(BufferAllocator allocator, FlightStream stream, boolean begun) {
+    super(allocator);
+    this.stream = stream;
+    this.waiting = begun;
+  }
+
+  @Override
+  public boolean loadNextBatch() {
+    if (waiting) {
+      waiting = false;
+      return true;
+    }
+    try {
+      return stream.next();
+    } catch (RuntimeException broken) {
+      failure = broken;
+      throw broken;
+    }
+  }
+
+  /** Throws what the stream threw: others pass on no more than its text. */
+  void rethrow() {
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  @Override
+  public VectorSchemaRoot getVectorSchemaRoot() {
+    return stream.getRoot();
+  }
+
+  @Override
+  public Dictionary lookup(long id) {
+    return stream.getDictionaryProvider().lookup(id);
+  }
+
+  @Override
+  public Set<Long> getDictionaryIds() {
+    return stream.getDictionaryProvider().getDictionaryIds();
+  }
+
+  @Override
+  public Map<Long, Dictionary> getDictionaryVectors() {
+    return getDictionaryIds().stream().collect(Collectors.toMap(id -> id, this::lookup));
+  }
+
+  @Override
+  public long bytesRead() {
+    return 0;
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  protected void closeReadSource() {}
+
+  @Override
+  protected Schema readSchema() {
+    return stream.getSchema();
+  }
+}

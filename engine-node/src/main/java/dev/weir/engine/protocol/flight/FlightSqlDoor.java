@@ -1,0 +1,165 @@
+package dev.weir.engine.protocol.flight;
+
+import dev.weir.contracts.config.FlightConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Authenticator;
+import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.load.upload.UploadFolder;
+import java.io.IOException;
+import java.net.BindException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.arrow.flight.FlightServer;
+import org.apache.arrow.flight.Location;
+import org.apache.arrow.memory.BufferAllocator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The Flight SQL server of a node. Every call carries a token; results stream from the SQL engine
+ * to the client without being kept. Thread-safe.
+ */
+public final class FlightSqlDoor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FlightSqlDoor.class);
+  private static final long CLOSE_MILLIS = 5_000;
+
+  private final FlightServer server;
+  private final ExecutorService calls;
+  private final ExecutorService streams;
+  private final SentRows sent;
+  private final BufferAllocator allocator;
+
+  private FlightSqlDoor(
+      FlightServer server,
+      ExecutorService calls,
+      ExecutorService streams,
+      SentRows sent,
+      BufferAllocator allocator) {
+    this.server = server;
+    this.calls = calls;
+    this.streams = streams;
+    this.sent = sent;
+    this.allocator = allocator;
+  }
+
+  /**
+   * Listens.
+   *
+   * @param catalog for the metadata calls
+   * @param uploads where rows wait that are to be written; the gateway's COPY finds them there
+   * @param authenticator of every call
+   * @param parent allocator of the engine, so that its batches can be handed on without a copy
+   * @param version of Weir, for clients that ask
+   * @throws WeirException PORT_IN_USE
+   */
+  public static FlightSqlDoor start(
+      FlightConfig config,
+      EngineGateway gateway,
+      RelationCatalog catalog,
+      UploadFolder uploads,
+      Authenticator authenticator,
+      BufferAllocator parent,
+      String version)
+      throws IOException {
+    BufferAllocator allocator = parent.newChildAllocator("flight", 0, Long.MAX_VALUE);
+    ExecutorService calls = threads("flight-call-");
+    // As many threads as there are streams, and those are counted when they begin.
+    ExecutorService streams = threads("flight-stream-");
+    SentRows sent = new SentRows(uploads, allocator);
+    StatementCalls statements =
+        new StatementCalls(config, gateway, catalog, sent, allocator, streams);
+    SqlProducer producer =
+        new SqlProducer(statements, new CatalogCalls(catalog), ServerInfo.of(version), allocator);
+    FlightServer server =
+        FlightServer.builder()
+            .allocator(allocator)
+            .location(Location.forGrpcInsecure(config.host(), config.port()))
+            .producer(new TranslatingProducer(producer))
+            .middleware(CallerMiddleware.KEY, new CallerMiddleware.Factory(authenticator))
+            .middleware(SessionMiddleware.KEY, new SessionMiddleware.Factory())
+            .maxInboundMessageSize(config.messageBytesMax())
+            .executor(calls)
+            .build();
+    FlightSqlDoor door = new FlightSqlDoor(server, calls, streams, sent, allocator);
+    try {
+      server.start();
+      return door;
+    } catch (IOException failure) {
+      calls.shutdownNow();
+      streams.shutdownNow();
+      allocator.close();
+      if (isPortTaken(failure)) {
+        throw portInUse(config, failure);
+      }
+      throw failure;
+    }
+  }
+
+  /** The port that it listens on. */
+  public int port() {
+    return server.getPort();
+  }
+
+  /** Stops listening; what is being sent goes on. Clients connect anew, elsewhere. */
+  public void leave() {
+    server.shutdown();
+  }
+
+  /** Ends what is being sent and stops listening. */
+  @Override
+  public void close() {
+    leave();
+    streams.shutdownNow();
+    try {
+      if (!server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
+        server.close();
+      }
+      // A call that the client takes for ended may still give back its buffers.
+      calls.shutdown();
+      boolean ended = calls.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+      ended &= streams.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+      if (!ended) {
+        LOG.warn("flight.close calls are cut off");
+      }
+      awaitBuffers();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    sent.close();
+    allocator.close();
+  }
+
+  /**
+   * gRPC says that the server has ended when its connections are closed, and gives back what it had
+   * not sent on them after that, on threads of its own.
+   */
+  private void awaitBuffers() throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
+    while (allocator.getAllocatedMemory() > 0 && System.nanoTime() - end < 0) {
+      Thread.sleep(1);
+    }
+  }
+
+  private static ExecutorService threads(String name) {
+    return Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(name, 0).factory());
+  }
+
+  private static boolean isPortTaken(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof BindException) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static WeirException portInUse(FlightConfig config, IOException cause) {
+    return new WeirException(
+        ErrorCode.PORT_IN_USE,
+        "Port " + config.port() + " of " + config.host() + " is taken.",
+        "Stop what listens there, or choose another with --port.",
+        cause);
+  }
+}

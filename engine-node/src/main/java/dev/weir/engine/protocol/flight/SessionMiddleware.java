@@ -1,0 +1,158 @@
+package dev.weir.engine.protocol.flight;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.apache.arrow.flight.CallHeaders;
+import org.apache.arrow.flight.CallInfo;
+import org.apache.arrow.flight.CallStatus;
+import org.apache.arrow.flight.FlightProducer.CallContext;
+import org.apache.arrow.flight.FlightServerMiddleware;
+import org.apache.arrow.flight.RequestContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The session of a client: its default schema, statement timeout and cluster. The client stores it,
+ * in cookies or in the headers {@code schema}, {@code statement_timeout} and {@code cluster} (which
+ * the JDBC driver derives from the URL's properties), so that any gateway can serve it and nothing
+ * has to expire here. A cookie overrides the header.
+ */
+final class SessionMiddleware implements FlightServerMiddleware {
+  static final Key<SessionMiddleware> KEY = Key.of("weir-session");
+  private static final String SCHEMA_HEADER = "schema";
+  private static final String TIMEOUT_HEADER = "statement_timeout";
+  private static final String COOKIE = "arrow_flight_session_id";
+
+  private static final String CLUSTER_HEADER = "cluster";
+
+  /** Set for every client, so that its return shows whether the client stores cookies. */
+  private static final String CLUSTER_COOKIE = "weir_cluster";
+
+  /** Precedes the encoded name, which may be empty: some clients drop a cookie without a value. */
+  private static final String CLUSTER_PREFIX = "c";
+
+  private final @Nullable String timeout;
+  private final @Nullable String clusterOfHeader;
+  private final boolean storesCookies;
+  private volatile String clusterOfCookie;
+  private volatile boolean clusterChanged;
+  private @Nullable String schema;
+  private @Nullable String cookieToSend;
+
+  private SessionMiddleware(CallHeaders incoming) {
+    String schemaOfCookie = decode(cookie(incoming, COOKIE));
+    this.schema = schemaOfCookie.isEmpty() ? incoming.get(SCHEMA_HEADER) : schemaOfCookie;
+    this.timeout = incoming.get(TIMEOUT_HEADER);
+    this.clusterOfHeader = incoming.get(CLUSTER_HEADER);
+    String cluster = cookie(incoming, CLUSTER_COOKIE);
+    this.storesCookies = cluster.startsWith(CLUSTER_PREFIX);
+    this.clusterOfCookie = storesCookies ? decode(cluster.substring(CLUSTER_PREFIX.length())) : "";
+  }
+
+  static SessionMiddleware of(CallContext context) {
+    return context.getMiddleware(KEY);
+  }
+
+  /** Where the client wants unqualified names to be looked up; null when it has not said. */
+  @Nullable String schema() {
+    return schema;
+  }
+
+  /** What the client has said for all of its statements. */
+  ClientSession session() {
+    return new ClientSession(
+        schema == null ? "" : schema, ClientSession.millis(timeout), cluster());
+  }
+
+  /** The selected cluster; empty for the default one. */
+  String cluster() {
+    return clusterOfCookie.isEmpty() && clusterOfHeader != null
+        ? clusterOfHeader.strip()
+        : clusterOfCookie;
+  }
+
+  /**
+   * Selects the cluster of later calls. Takes effect only before the response has begun.
+   *
+   * @param name empty: the cluster of the header, or else the default one
+   */
+  void setCluster(String name) {
+    clusterOfCookie = name;
+    clusterChanged = true;
+  }
+
+  /**
+   * Without cookies a selection would be lost silently, and later queries would run elsewhere.
+   *
+   * @throws WeirException BAD_REQUEST if the client did not return the cookie
+   */
+  void requireCookies() {
+    if (!storesCookies) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The cluster of a session is stored in a cookie, and this client sent none.",
+          "Send the header 'cluster' instead, or enable cookies: in ADBC, set adbc.flight.sql.rpc.with_cookie_middleware to true.");
+    }
+  }
+
+  void setSchema(@Nullable String changed) {
+    schema = changed == null || changed.isEmpty() ? null : changed;
+    cookieToSend = schema == null ? COOKIE + "=; Max-Age=0" : COOKIE + "=" + encode(schema);
+  }
+
+  @Override
+  public void onBeforeSendingHeaders(CallHeaders outgoing) {
+    if (cookieToSend != null) {
+      outgoing.insert("set-cookie", cookieToSend);
+    }
+    if (clusterChanged || !storesCookies) {
+      outgoing.insert(
+          "set-cookie", CLUSTER_COOKIE + "=" + CLUSTER_PREFIX + encode(clusterOfCookie));
+    }
+  }
+
+  @Override
+  public void onCallCompleted(CallStatus status) {}
+
+  @Override
+  public void onCallErrored(Throwable failure) {}
+
+  private static String encode(String text) {
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The value of a cookie; empty if it is absent. */
+  private static String cookie(CallHeaders incoming, String name) {
+    if (!incoming.containsKey("cookie")) {
+      return "";
+    }
+    for (String header : incoming.getAll("cookie")) {
+      for (String cookie : header.split(";", -1)) {
+        String[] parts = cookie.strip().split("=", 2);
+        if (parts.length == 2 && parts[0].equals(name)) {
+          return parts[1].replace("\"", "");
+        }
+      }
+    }
+    return "";
+  }
+
+  private static String decode(String value) {
+    try {
+      return new String(Base64.getUrlDecoder().decode(value), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException notOurs) {
+      return "";
+    }
+  }
+
+  record Factory() implements FlightServerMiddleware.Factory<SessionMiddleware> {
+    @Override
+    public SessionMiddleware onCallStarted(
+        CallInfo info, CallHeaders incoming, RequestContext context) {
+      return new SessionMiddleware(incoming);
+    }
+  }
+}

@@ -1,0 +1,352 @@
+package dev.weir.engine.protocol.flight;
+
+import com.google.protobuf.ByteString;
+import dev.weir.contracts.config.FlightConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.UseClusterCommand;
+import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.load.upload.CopyStatement;
+import dev.weir.engine.protocol.flight.PreparedStatements.PreparedStatement;
+import dev.weir.engine.result.SqlTypes;
+import dev.weir.sql.SqlText;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.apache.arrow.flight.FlightDescriptor;
+import org.apache.arrow.flight.FlightEndpoint;
+import org.apache.arrow.flight.FlightInfo;
+import org.apache.arrow.flight.FlightProducer.ServerStreamListener;
+import org.apache.arrow.flight.FlightStream;
+import org.apache.arrow.flight.sql.impl.FlightSql.ActionCreatePreparedStatementResult;
+import org.apache.arrow.flight.sql.impl.FlightSql.CommandStatementIngest;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.types.pojo.Field;
+import org.apache.arrow.vector.types.pojo.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Statements and prepared statements. Changes are made when they are described. So are queries,
+ * whose rows then wait a moment for their client: it spares the time in which the description is
+ * made and travels to the client, and the ticket back. A ticket that is fetched later, again or
+ * elsewhere runs its query anew.
+ */
+final class StatementCalls {
+  private final FlightConfig config;
+  private final EngineGateway gateway;
+  private final BufferAllocator allocator;
+  private final Executor streams;
+  private final RunningStatements running;
+  private final PreparedStatements prepared;
+  private final BulkIngest ingest;
+  private final SentRows sent;
+
+  /**
+   * @param catalog where a table is looked for that rows are put into
+   * @param sent keeps rows that come in
+   * @param allocator of what is sent
+   * @param streams threads that may block for as long as a client takes to read
+   */
+  StatementCalls(
+      FlightConfig config,
+      EngineGateway gateway,
+      RelationCatalog catalog,
+      SentRows sent,
+      BufferAllocator allocator,
+      Executor streams) {
+    this.config = config;
+    this.gateway = gateway;
+    this.allocator = allocator;
+    this.streams = streams;
+    this.ingest = new BulkIngest(catalog);
+    this.sent = sent;
+    this.running = new RunningStatements(config.streamsMax());
+    this.prepared =
+        new PreparedStatements(config.preparedMaxPerPrincipal(), config.preparedIdleMillis());
+  }
+
+  /** Describes a statement and says how to fetch its result; a change is made at once. */
+  FlightInfo info(
+      Caller caller, String sql, SessionMiddleware client, FlightDescriptor descriptor) {
+    ClientSession session = client.session();
+    QueryRequest request = request(caller, sql, session, List.of());
+    String kind = gateway.kind(request);
+    if (!StatementKind.answersRows(kind)) {
+      return changed(execute(request, kind, client), descriptor);
+    }
+    StatementTicket ticket = StatementTicket.of(sql, session, new byte[0]);
+    RunningStatements.Run ahead = runAhead(caller, ticket);
+    try {
+      return info(ticket, SqlTypes.schemaOf(gateway.describe(request).columns()), descriptor);
+    } catch (WeirException refused) {
+      if (ahead != null) {
+        ahead.abandon();
+      }
+      throw refused;
+    }
+  }
+
+  /** Says how to fetch the result of a prepared statement with the parameters bound last. */
+  FlightInfo preparedInfo(
+      Caller caller, ByteString handle, SessionMiddleware client, FlightDescriptor descriptor) {
+    PreparedStatement statement = prepared.find(handle, caller);
+    StatementTicket ticket = statement.ticket(client.cluster());
+    String kind = statement.description().kind();
+    if (!StatementKind.answersRows(kind)) {
+      List<@Nullable Object> parameters = Parameters.unpack(ticket.parameters(), allocator);
+      return changed(
+          execute(request(caller, ticket.sql(), ticket.session(), parameters), kind, client),
+          descriptor);
+    }
+    var unused = runAhead(caller, ticket);
+    return info(ticket, SqlTypes.schemaOf(statement.columns()), descriptor);
+  }
+
+  /** The schema of a statement's result. */
+  Schema schema(Caller caller, String sql, ClientSession session) {
+    return SqlTypes.schemaOf(gateway.describe(request(caller, sql, session, List.of())).columns());
+  }
+
+  /** The schema of a prepared statement's result. */
+  Schema preparedSchema(Caller caller, ByteString handle) {
+    return SqlTypes.schemaOf(prepared.find(handle, caller).columns());
+  }
+
+  /** The ticket for a prepared statement whose client fetches by its handle. */
+  StatementTicket preparedTicket(Caller caller, ByteString handle, SessionMiddleware client) {
+    return prepared.find(handle, caller).ticket(client.cluster());
+  }
+
+  /**
+   * Prepares a statement. One that changes something has no columns: that is how the JDBC driver
+   * tells that it is to be executed as an update.
+   */
+  ActionCreatePreparedStatementResult prepare(Caller caller, String sql, ClientSession session) {
+    StatementDescription description = gateway.describe(request(caller, sql, session, List.of()));
+    ByteString handle = prepared.add(caller, sql, session, description);
+    Schema result =
+        StatementKind.answersRows(description.kind())
+            ? SqlTypes.schemaOf(description.columns())
+            : new Schema(List.of());
+    return ActionCreatePreparedStatementResult.newBuilder()
+        .setPreparedStatementHandle(handle)
+        .setDatasetSchema(ByteString.copyFrom(result.serializeAsMessage()))
+        .setParameterSchema(
+            ByteString.copyFrom(
+                Parameters.schemaOf(description.parameterTypes()).serializeAsMessage()))
+        .build();
+  }
+
+  void closePrepared(Caller caller, ByteString handle) {
+    prepared.close(handle, caller);
+  }
+
+  /** Binds the one row of {@code rows} to a prepared query. */
+  void bind(Caller caller, ByteString handle, FlightStream rows) {
+    PreparedStatement statement = prepared.find(handle, caller);
+    int bound = 0;
+    while (rows.next()) {
+      VectorSchemaRoot batch = rows.getRoot();
+      bound += batch.getRowCount();
+      if (bound > 1) {
+        throw new WeirException(
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            "More than one row of parameters was bound to a query.",
+            "Bind one row, execute, and bind the next; batches are for updates.");
+      }
+      if (batch.getRowCount() == 1) {
+        statement.bind(Parameters.pack(batch), columns(caller, statement, batch));
+      }
+    }
+  }
+
+  /** The columns of a result can depend on the types of the parameters, which are the client's. */
+  private List<ResultColumn> columns(
+      Caller caller, PreparedStatement statement, VectorSchemaRoot row) {
+    requireAll(statement, row);
+    return Parameters.isAnnounced(row.getSchema(), statement.description().parameterTypes())
+        ? statement.description().columns()
+        : gateway.describe(request(caller, statement, Parameters.row(row, 0))).columns();
+  }
+
+  private static void requireAll(PreparedStatement statement, VectorSchemaRoot bound) {
+    int wanted = statement.description().parameterTypes().size();
+    int given = bound.getFieldVectors().size();
+    if (given != wanted) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "the statement has " + wanted + " parameters and got " + given + " values",
+          "Bind a value to each ?; NULL is one.");
+    }
+  }
+
+  /** Runs a statement and answers how many rows it changed. */
+  long update(Caller caller, String sql, SessionMiddleware client) {
+    QueryRequest request = request(caller, sql, client.session(), List.of());
+    return execute(request, gateway.kind(request), client);
+  }
+
+  /**
+   * Selects the cluster of the client's later calls.
+   *
+   * @throws WeirException BAD_REQUEST for an unknown cluster, or a client that stores no cookies
+   */
+  void useCluster(Caller caller, String name, SessionMiddleware client) {
+    long unused = update(caller, "USE CLUSTER " + SqlText.string(name), client);
+  }
+
+  /** Runs a statement that returns no rows; USE CLUSTER changes the client's session. */
+  private long execute(QueryRequest request, String kind, SessionMiddleware client) {
+    if (!kind.equals(UseClusterCommand.KIND)) {
+      return update(request);
+    }
+    client.requireCookies();
+    long rows = update(request);
+    if (CommandParser.parse(request.sql()).orElseThrow() instanceof UseClusterCommand use) {
+      client.setCluster(use.cluster());
+    }
+    return rows;
+  }
+
+  /**
+   * Runs a prepared statement for each row of parameters, in one commit where that comes to the
+   * same, or once when there are none.
+   */
+  long updatePrepared(
+      Caller caller, ByteString handle, SessionMiddleware client, FlightStream rows) {
+    PreparedStatement statement = prepared.find(handle, caller);
+    QueryRequest request =
+        request(
+            caller, statement.sql(), statement.session().withCluster(client.cluster()), List.of());
+    if (!rows.next() || rows.getRoot().getFieldVectors().isEmpty()) {
+      return execute(request, statement.description().kind(), client);
+    }
+    VectorSchemaRoot batch = rows.getRoot();
+    requireAll(statement, batch);
+    if (batch.getRowCount() > 1 && gateway.takesRows(request)) {
+      return sent.with(caller, rows, true, file -> update(request.withParameterRows(file)));
+    }
+    long changed = 0;
+    do {
+      for (int row = 0; row < batch.getRowCount(); row++) {
+        changed += update(request.withParameters(Parameters.row(batch, row)));
+      }
+    } while (rows.next());
+    return changed;
+  }
+
+  /** Puts rows into a table and answers how many they were. */
+  long ingest(
+      Caller caller, CommandStatementIngest command, ClientSession session, FlightStream rows) {
+    List<String> columns = rows.getSchema().getFields().stream().map(Field::getName).toList();
+    CopyStatement copy = ingest.copy(command, caller, session.namespace(), columns);
+    return sent.with(
+        caller, rows, false, file -> update(request(caller, copy.from(file), session, List.of())));
+  }
+
+  /**
+   * Sends the result of a ticket, whose query runs on another thread: since it was described, or
+   * from now on. Returns at once.
+   */
+  void stream(Caller caller, StatementTicket ticket, ServerStreamListener listener) {
+    if (!running.handOver(ticket, caller, run -> sinkOf(listener, run))) {
+      RunningStatements.Run run = running.begin(ticket, caller);
+      boolean unused = run.sink().sendTo(sinkOf(listener, run));
+      start(run);
+    }
+  }
+
+  private StreamSink sinkOf(ServerStreamListener listener, RunningStatements.Run run) {
+    return new StreamSink(listener, allocator, config.stalledMillisMax(), run);
+  }
+
+  private RunningStatements.@Nullable Run runAhead(Caller caller, StatementTicket ticket) {
+    RunningStatements.Run run = running.beginAhead(ticket, caller);
+    if (run != null) {
+      start(run);
+    }
+    return run;
+  }
+
+  private void start(RunningStatements.Run run) {
+    try {
+      streams.execute(() -> run(run));
+    } catch (RuntimeException refused) {
+      run.close();
+      throw refused;
+    }
+  }
+
+  /** Cancels the run of every ticket of {@code info}. */
+  boolean cancel(Caller caller, FlightInfo info) {
+    boolean cancelled = false;
+    for (FlightEndpoint endpoint : info.getEndpoints()) {
+      StatementTicket ticket = StatementTicket.unpack(endpoint.getTicket());
+      cancelled |= running.cancel(ticket.id(), caller);
+    }
+    return cancelled;
+  }
+
+  private void run(RunningStatements.Run run) {
+    StatementTicket ticket = run.ticket();
+    AwaitedSink sink = run.sink();
+    // A client has to find the run until it was told how that ended.
+    try (run) {
+      try {
+        List<@Nullable Object> parameters = Parameters.unpack(ticket.parameters(), allocator);
+        gateway.stream(
+            request(run.caller(), ticket.sql(), ticket.session(), parameters), sink, run::started);
+        sink.end();
+      } catch (Exception | OutOfMemoryError failure) {
+        sink.fail(failure);
+      }
+    }
+  }
+
+  private long update(QueryRequest request) {
+    UpdateCount count = new UpdateCount();
+    gateway.stream(request, count, query -> {});
+    return count.rows();
+  }
+
+  /**
+   * What a client gets that sent a change as a query, as ADBC's cursor does with every statement:
+   * it is done, and nothing is left to fetch. Making it only when it is fetched would lose it, for
+   * such a client never reads.
+   */
+  private static FlightInfo changed(long rows, FlightDescriptor descriptor) {
+    return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);
+  }
+
+  private static FlightInfo info(
+      StatementTicket ticket, Schema schema, FlightDescriptor descriptor) {
+    return new FlightInfo(schema, descriptor, List.of(new FlightEndpoint(ticket.pack())), -1, -1);
+  }
+
+  private static QueryRequest request(
+      Caller caller, PreparedStatement statement, List<@Nullable Object> parameters) {
+    return request(caller, statement.sql(), statement.session(), parameters);
+  }
+
+  private static QueryRequest request(
+      Caller caller, String sql, ClientSession session, List<@Nullable Object> parameters) {
+    return new QueryRequest(
+        caller,
+        sql,
+        parameters,
+        List.of(),
+        session.namespace().isEmpty() ? null : session.namespace(),
+        Origin.of(Origin.Kind.FLIGHT_SQL),
+        session.cluster().isEmpty() ? null : session.cluster(),
+        null,
+        session.timeoutMillis(),
+        0,
+        true);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.weir.engine.protocol.scaling;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.contracts.keda.ExternalScalerGrpc;
+import dev.weir.contracts.keda.GetMetricsRequest;
+import dev.weir.contracts.keda.GetMetricsResponse;
+import dev.weir.contracts.keda.MetricValue;
+import dev.weir.contracts.keda.ScaledObjectRef;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * What is asked of clusters at the other gateways. KEDA has one connection for an address, so one
+ * gateway has to answer for all of them. Asked at most once a second for each cluster. Thread-safe.
+ */
+final class OtherGateways implements AutoCloseable {
+  /** In a trigger's metadata: the answer is to be about the gateway that is asked alone. */
+  static final String ALONE = "alone";
+
+  private static final Duration KNOWN_FOR = Duration.ofSeconds(1);
+  private static final long ANSWER_MILLIS = 1_000;
+
+  /** KEDA's questions have no token: names of clusters can be anything. */
+  private static final int CLUSTERS_MAX = 1_000;
+
+  private final Supplier<List<String>> addresses;
+  private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+  private final LoadingCache<String, Integer> wanted =
+      Caffeine.newBuilder().expireAfterWrite(KNOWN_FOR).maximumSize(CLUSTERS_MAX).build(this::ask);
+
+  /**
+   * @param addresses of the others' doors for KEDA, {@code host:port}
+   */
+  OtherGateways(Supplier<List<String>> addresses) {
+    this.addresses = addresses;
+  }
+
+  /** Queries that run or wait there; those of a gateway that does not answer are not counted. */
+  int wanted(String cluster) {
+    return wanted.get(cluster);
+  }
+
+  private int ask(String cluster) {
+    List<String> others = addresses.get();
+    forget(others);
+    GetMetricsRequest question =
+        GetMetricsRequest.newBuilder()
+            .setScaledObjectRef(
+                ScaledObjectRef.newBuilder()
+                    .putScalerMetadata(ScalerService.CLUSTER, cluster)
+                    .putScalerMetadata(ALONE, "true"))
+            .build();
+    List<Future<GetMetricsResponse>> answers =
+        others.stream()
+            .map(other -> channels.computeIfAbsent(other, OtherGateways::connect))
+            .<Future<GetMetricsResponse>>map(
+                channel ->
+                    ExternalScalerGrpc.newFutureStub(channel)
+                        .withDeadlineAfter(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                        .getMetrics(question))
+            .toList();
+    return answers.stream().mapToInt(OtherGateways::count).sum();
+  }
+
+  private static int count(Future<GetMetricsResponse> answer) {
+    try {
+      return (int)
+          answer.get().getMetricValuesList().stream().mapToLong(MetricValue::getMetricValue).sum();
+    } catch (ExecutionException gone) {
+      return 0;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return 0;
+    }
+  }
+
+  private static ManagedChannel connect(String address) {
+    return NettyChannelBuilder.forTarget(address).usePlaintext().build();
+  }
+
+  private void forget(List<String> present) {
+    Set<String> gone = new HashSet<>(channels.keySet());
+    gone.removeAll(present);
+    gone.forEach(address -> channels.remove(address).shutdownNow());
+  }
+
+  @Override
+  public void close() {
+    forget(List.of());
+  }
+}

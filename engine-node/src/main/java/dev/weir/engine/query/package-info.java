@@ -1,5 +1,0 @@
-/** A query as every package of the engine knows it: its context and its SQL session. */
-@NullMarked
-package dev.weir.engine.query;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Brings tables to a node before anybody asks for them. */
-@NullMarked
-package dev.weir.engine.warm;
-
-import org.jspecify.annotations.NullMarked;

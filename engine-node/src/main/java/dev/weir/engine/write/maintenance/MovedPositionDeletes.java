@@ -1,0 +1,96 @@
+package dev.weir.engine.write.maintenance;
+
+import dev.weir.sql.SqlText;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PutCondition;
+import dev.weir.storage.iceberg.MovedTables;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.duckdb.DuckDBDriver;
+
+/**
+ * Rewrites Parquet files of position deletes whose data files are elsewhere now. They are small and
+ * rare, so each has an SQL engine of its own. Thread-safe.
+ */
+public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
+  private static final String FIELD_IDS = "{file_path: 2147483546, pos: 2147483545}";
+
+  private final ObjectStore store;
+  private final Path folder;
+
+  /**
+   * @param folder for files in the making; made when one is needed
+   */
+  public MovedPositionDeletes(ObjectStore store, Path folder) {
+    this.store = store;
+    this.folder = folder;
+  }
+
+  @Override
+  public long rewrite(String key, UnaryOperator<String> today) throws IOException {
+    Files.createDirectories(folder);
+    Path old = folder.resolve(UUID.randomUUID() + ".parquet");
+    Path made = folder.resolve(UUID.randomUUID() + ".parquet");
+    try {
+      try (InputStream in = store.open(key, 0)) {
+        Files.copy(in, old);
+      }
+      return rewrite(old, made, today)
+          ? store.moveFile(key, made, PutCondition.NONE).size()
+          : Files.size(old);
+    } catch (SQLException e) {
+      throw new IOException("the position deletes in " + key + " cannot be rewritten", e);
+    } finally {
+      Files.deleteIfExists(old);
+      Files.deleteIfExists(made);
+    }
+  }
+
+  /** Whether there was anything to change. */
+  private static boolean rewrite(Path old, Path made, UnaryOperator<String> today)
+      throws SQLException {
+    String rows = "read_parquet(" + SqlText.string(old.toString()) + ")";
+    try (Connection engine = new DuckDBDriver().connect("jdbc:duckdb:", new Properties());
+        Statement statement = engine.createStatement()) {
+      List<String> names = new ArrayList<>();
+      try (ResultSet each = statement.executeQuery("SELECT DISTINCT file_path FROM " + rows)) {
+        while (each.next()) {
+          names.add(each.getString(1));
+        }
+      }
+      if (names.stream().allMatch(name -> today.apply(name).equals(name))) {
+        return false;
+      }
+      statement.execute("CREATE TABLE moved (old_path VARCHAR, new_path VARCHAR)");
+      try (PreparedStatement insert = engine.prepareStatement("INSERT INTO moved VALUES (?, ?)")) {
+        for (String name : names) {
+          insert.setString(1, name);
+          insert.setString(2, today.apply(name));
+          insert.execute();
+        }
+      }
+      // Without the copy of the deleted row that the format allows beside them; nobody reads it.
+      statement.execute(
+          "COPY (SELECT new_path AS file_path, pos FROM "
+              + rows
+              + " JOIN moved ON file_path = old_path ORDER BY 1, 2) TO "
+              + SqlText.string(made.toString())
+              + " (FORMAT parquet, COMPRESSION zstd, FIELD_IDS "
+              + FIELD_IDS
+              + ")");
+      return true;
+    }
+  }
+}

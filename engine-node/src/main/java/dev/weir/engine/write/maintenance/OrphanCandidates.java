@@ -1,0 +1,131 @@
+package dev.weir.engine.write.maintenance;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.ObjectInfo;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.ManifestContent;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.ManifestFiles;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.io.FileIO;
+
+/**
+ * Objects that are orphans unless table metadata turns out to reference them.
+ *
+ * <p>References are compared by file name, not by location. A location has many spellings (s3a, a
+ * data folder that was moved), and an accidental match only retains a file. Not thread-safe.
+ */
+final class OrphanCandidates {
+  private final Map<String, List<ObjectInfo>> byName = new HashMap<>();
+
+  /** Manifest lists and manifests that have been read completely. */
+  private final Set<String> visited = new HashSet<>();
+
+  OrphanCandidates(List<ObjectInfo> objects) {
+    for (ObjectInfo object : objects) {
+      byName.computeIfAbsent(fileName(object.key()), name -> new ArrayList<>()).add(object);
+    }
+  }
+
+  boolean isEmpty() {
+    return byName.isEmpty();
+  }
+
+  List<ObjectInfo> remaining() {
+    return byName.values().stream().flatMap(List::stream).toList();
+  }
+
+  /**
+   * Drops every file that the current metadata of a table references. Branches and tags point to
+   * snapshots, all of which are visited.
+   *
+   * @throws NotFoundException if a manifest is missing, so that some references are unknown
+   */
+  void retainCurrent(TableMetadata table, FileIO io) {
+    retainStatistics(table);
+    for (Snapshot snapshot : table.snapshots()) {
+      retain(snapshot, table, io, false);
+    }
+  }
+
+  /** As {@link #retainCurrent} for older metadata, whose snapshots may have been expired. */
+  void retainPrevious(TableMetadata table, FileIO io) {
+    retainStatistics(table);
+    for (Snapshot snapshot : table.snapshots()) {
+      try {
+        retain(snapshot, table, io, true);
+      } catch (NotFoundException expired) {
+        visited.add(snapshot.manifestListLocation());
+      }
+    }
+  }
+
+  private void retainStatistics(TableMetadata table) {
+    table.statisticsFiles().forEach(file -> retain(file.path()));
+    table.partitionStatisticsFiles().forEach(file -> retain(file.path()));
+  }
+
+  private void retain(Snapshot snapshot, TableMetadata table, FileIO io, boolean mayBeExpired) {
+    String list = snapshot.manifestListLocation();
+    if (isEmpty() || (list != null && visited.contains(list))) {
+      return;
+    }
+    if (list != null) {
+      retain(list);
+    }
+    for (ManifestFile manifest : snapshot.allManifests(io)) {
+      requireNotCancelled();
+      if (!visited.contains(manifest.path())) {
+        retain(manifest.path());
+        try {
+          retainEntries(manifest, table, io);
+        } catch (NotFoundException missing) {
+          if (!mayBeExpired) {
+            throw missing;
+          }
+        }
+        visited.add(manifest.path());
+      }
+    }
+    visited.add(list);
+  }
+
+  private void retainEntries(ManifestFile manifest, TableMetadata table, FileIO io) {
+    try (CloseableIterable<String> locations =
+        manifest.content() == ManifestContent.DATA
+            ? ManifestFiles.readPaths(manifest, io, table.specsById())
+            : CloseableIterable.transform(
+                ManifestFiles.readDeleteManifest(manifest, io, table.specsById()),
+                DeleteFile::location)) {
+      locations.forEach(this::retain);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private void retain(String location) {
+    byName.remove(fileName(location));
+  }
+
+  private static String fileName(String location) {
+    return location.substring(location.lastIndexOf('/') + 1);
+  }
+
+  static void requireNotCancelled() {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new WeirException(ErrorCode.CANCELLED, "VACUUM was cancelled");
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.weir.engine.cache.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.engine.cache.file.CacheIndex.Entry;
+import dev.weir.engine.cache.file.CacheIndex.Taken;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+class CacheIndexPropertyTest {
+  private static final long BYTES_MAX = 100;
+  private static final int[] SUMS = {0};
+
+  /**
+   * A user comes for columns of files, or (with {@code leaves}) one of those that are there goes.
+   */
+  record Step(Set<Integer> files, Set<Integer> columns, boolean leaves, boolean fails, int who) {
+    List<FilePart> wanted() {
+      return files.stream()
+          .flatMap(
+              file ->
+                  Stream.concat(Stream.of(FilePart.BASE), columns.stream())
+                      .map(column -> part("f" + file, column)))
+          .toList();
+    }
+  }
+
+  /** Column n has 10 n bytes, the base 3. */
+  private static FilePart part(String file, int column) {
+    return new FilePart(
+        Copy.of(file), column, List.of(new Range(0, column == 0 ? 3 : 10L * column)));
+  }
+
+  @Provide
+  Arbitrary<List<Step>> steps() {
+    return Combinators.combine(
+            Arbitraries.integers().between(1, 4).set().ofMinSize(1).ofMaxSize(2),
+            Arbitraries.integers().between(1, 3).set().ofMaxSize(3),
+            Arbitraries.of(true, false),
+            Arbitraries.of(true, false, false, false),
+            Arbitraries.integers().between(0, 100))
+        .as(Step::new)
+        .list()
+        .ofMaxSize(60);
+  }
+
+  @Property
+  void shouldNeverEvictWhatIsInUseNorKeepMoreThanItsLimit(@ForAll("steps") List<Step> steps) {
+    CacheIndex index = new CacheIndex(BYTES_MAX);
+    List<List<Entry>> users = new ArrayList<>();
+    Set<Entry> disk = new HashSet<>();
+    for (Step step : steps) {
+      if (step.leaves()) {
+        if (!users.isEmpty()) {
+          index.release(users.remove(step.who() % users.size()));
+        }
+        continue;
+      }
+      List<FilePart> wanted = step.wanted();
+      Set<Entry> used = new HashSet<>();
+      users.forEach(used::addAll);
+      Taken taken = index.take(wanted);
+      if (taken == null) {
+        assertThat(bytes(used, wanted) + total(wanted)).isGreaterThan(BYTES_MAX);
+        continue;
+      }
+      assertThat(Collections.disjoint(taken.evicted(), used)).isTrue();
+      assertThat(disk).containsAll(taken.evicted());
+      taken.evicted().forEach(disk::remove);
+      disk.addAll(taken.wanted());
+      assertThat(taken.wanted().stream().map(Entry::part))
+          .containsExactlyInAnyOrderElementsOf(wanted);
+      assertThat(index.bytes())
+          .isLessThanOrEqualTo(BYTES_MAX)
+          .isEqualTo(disk.stream().mapToLong(Entry::bytes).sum());
+      assertThat(disk)
+          .as("a column is nothing without its base")
+          .allMatch(entry -> hasBase(disk, entry));
+      if (step.fails() && !taken.missing().isEmpty()) {
+        // A fetch fails: its user goes, and nothing of it stays behind.
+        index.release(taken.wanted());
+        taken.missing().forEach(index::giveUp);
+        taken.missing().forEach(index::forget);
+        taken.missing().forEach(disk::remove);
+        // All of them were of files that nobody else had: a base comes with its columns.
+        disk.removeIf(entry -> !hasBase(disk, entry) && forget(index, entry));
+      } else {
+        taken.missing().forEach(entry -> index.arrived(entry, SUMS));
+        users.add(taken.wanted());
+      }
+    }
+    users.forEach(index::release);
+    assertThat(
+            index.take(List.of(new FilePart(Copy.of("all"), 0, List.of(new Range(0, BYTES_MAX))))))
+        .as("everything can go")
+        .isNotNull();
+    assertThat(index.bytes()).isEqualTo(BYTES_MAX);
+  }
+
+  private static boolean forget(CacheIndex index, Entry entry) {
+    index.giveUp(entry);
+    index.forget(entry);
+    return true;
+  }
+
+  private static boolean hasBase(Set<Entry> disk, Entry entry) {
+    return disk.stream()
+        .anyMatch(
+            other -> other.part().isBase() && other.part().copy().equals(entry.part().copy()));
+  }
+
+  private static long total(List<FilePart> wanted) {
+    return wanted.stream().mapToLong(FilePart::bytes).sum();
+  }
+
+  /** Bytes that are in use and not wanted again. */
+  private static long bytes(Set<Entry> used, List<FilePart> wanted) {
+    return used.stream()
+        .filter(entry -> !wanted.contains(entry.part()))
+        .mapToLong(Entry::bytes)
+        .sum();
+  }
+
+  @Example
+  void shouldKeepWhatIsReadAgainAndAgainWhenALargeTableIsReadOnce() {
+    CacheIndex index = new CacheIndex(BYTES_MAX);
+    List<FilePart> dashboard = List.of(part("hot", 0), part("hot", 3));
+    for (int i = 0; i < 3; i++) {
+      use(index, dashboard);
+    }
+
+    for (int file = 0; file < 50; file++) {
+      use(index, List.of(part("cold" + file, 0), part("cold" + file, 2)));
+    }
+
+    assertThat(dashboard).allMatch(index::has);
+  }
+
+  private static void use(CacheIndex index, List<FilePart> parts) {
+    Taken taken = index.take(parts);
+    assertThat(taken).isNotNull();
+    taken.missing().forEach(entry -> index.arrived(entry, SUMS));
+    index.release(taken.wanted());
+  }
+
+  @Example
+  void shouldFreeTheRoomOfWhatIsGivenUpWhenItsBytesAreGone() {
+    CacheIndex index = new CacheIndex(BYTES_MAX);
+    List<FilePart> slow = List.of(new FilePart(Copy.of("slow"), 0, List.of(new Range(0, 60))));
+    List<FilePart> other = List.of(new FilePart(Copy.of("other"), 0, List.of(new Range(0, 60))));
+    Taken taken = index.take(slow);
+    index.release(taken.wanted());
+
+    taken.missing().forEach(index::giveUp);
+    assertThat(index.take(other)).isNull();
+    taken.missing().forEach(index::forget);
+
+    assertThat(index.take(other)).isNotNull();
+  }
+}

@@ -1,0 +1,137 @@
+package dev.weir.engine.cache.file;
+
+import static dev.weir.engine.cache.file.TestingTableFile.ask;
+import static dev.weir.engine.cache.file.TestingTableFile.onDisk;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.engine.execution.duckdb.FilePlaces.Lease;
+import dev.weir.engine.planner.FileRead;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.apache.iceberg.DataFile;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cache keeps the columns of a file that are read, and no others. */
+@Timeout(60)
+@EnabledOnOs(OS.LINUX) // elsewhere it keeps whole files
+class ColumnCacheIT {
+  private static final String SUM = "SELECT sum(c)::VARCHAR || count(c)";
+  private static final String TEXTS = "SELECT string_agg(DISTINCT b ORDER BY b)";
+  private static final String NESTED = "SELECT sum(d.y)::VARCHAR";
+
+  @TempDir Path root;
+  private TestingGatedStore store;
+  private FileCache cache;
+  private DataFile file;
+  private String original;
+
+  @BeforeEach
+  void open() throws Exception {
+    store = new TestingGatedStore(root.resolve("store"));
+    file = TestingTableFile.write(store, root, 0);
+    original = file.location().substring("file://".length());
+    open(100 << 20);
+  }
+
+  private void open(long bytesMax) {
+    cache = TestingFiles.cache(store, root, bytesMax, 4);
+  }
+
+  @AfterEach
+  void close() {
+    cache.close();
+    store.close();
+  }
+
+  private Lease lease(Integer... columns) {
+    return cache.lease(List.of(new FileRead(file, Set.of(columns))), Instant.now().plusSeconds(30));
+  }
+
+  private String copy() {
+    return cache.pathOf(file.location());
+  }
+
+  @Test
+  void shouldFetchTheColumnsThatAreRead() throws Exception {
+    try (Lease ignored = lease(3)) {
+      assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+      assertThat(store.bytes()).isLessThan(file.fileSizeInBytes() * 2 / 3);
+      // Never a wrong answer about what is not there.
+      assertThatThrownBy(() -> ask(TEXTS, copy())).hasMessageContaining("Invalid data");
+    }
+    long before = store.bytes();
+
+    try (Lease ignored = lease(2, 3)) {
+      assertThat(ask(TEXTS, copy())).isEqualTo(ask(TEXTS, original));
+      assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+    }
+    long texts = store.bytes() - before;
+    lease(2, 3).close();
+
+    assertThat(texts).isPositive().isLessThan(file.fileSizeInBytes() / 4);
+    assertThat(store.bytes() - before).isEqualTo(texts);
+  }
+
+  @Test
+  void shouldFetchWhatIsInsideOfAColumn() throws Exception {
+    try (Lease ignored = lease(4)) {
+      assertThat(ask(NESTED, copy())).isEqualTo(ask(NESTED, original));
+    }
+  }
+
+  @Test
+  void shouldFetchTheFooterForWhatNeedsNoColumn() throws Exception {
+    try (Lease ignored = lease()) {
+      assertThat(ask("SELECT count(*)", copy())).isEqualTo("" + TestingTableFile.ROWS);
+    }
+
+    assertThat(store.reads()).isEqualTo(1);
+    assertThat(onDisk(copy())).isLessThan(100_000);
+  }
+
+  @Test
+  void shouldGiveTheSpaceOfAColumnBack() throws Exception {
+    lease(3).close();
+    long room = cache.bytes() + 100_000;
+    cache.close();
+    open(room);
+
+    for (int round = 0; round < 2; round++) {
+      try (Lease ignored = lease(4)) {
+        assertThat(ask(NESTED, copy())).isEqualTo(ask(NESTED, original));
+        assertThat(onDisk(copy())).isLessThan(room);
+      }
+      try (Lease ignored = lease(3)) {
+        assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+        assertThat(onDisk(copy())).isLessThan(room);
+      }
+    }
+    assertThat(store.bytes()).isGreaterThan(2 * file.fileSizeInBytes());
+  }
+
+  @Test
+  void shouldKeepColumnsOverARestart() throws Exception {
+    lease(2, 3).close();
+    long bytes = cache.bytes();
+    cache.close();
+    long before = store.bytes();
+
+    open(100 << 20);
+
+    assertThat(cache.bytes()).isEqualTo(bytes);
+    try (Lease ignored = lease(2, 3)) {
+      assertThat(ask(TEXTS, copy())).isEqualTo(ask(TEXTS, original));
+      assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+    }
+    assertThat(store.bytes() - before).as("the footer").isLessThan(300_000);
+  }
+}

@@ -1,0 +1,337 @@
+package dev.weir.engine.cache.hot;
+
+import static org.apache.iceberg.types.Types.NestedField.optional;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.testing.TestingNode;
+import dev.weir.engine.testing.TestingWarehouse;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.types.Types;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tables become hot while they are read, and nobody sees it in an answer. */
+@Timeout(120)
+class HotTierIT {
+  private static final String SUM = "SELECT sum(id), max(name) FROM t WHERE id % 3 = 0";
+  private static final int READS_MAX = 2_000;
+
+  @TempDir Path folder;
+  private TestingNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    open(8_000L << 20);
+  }
+
+  private void open(long bytesMax) throws IOException {
+    open(bytesMax, 0);
+  }
+
+  private void open(long bytesMax, double diskFreeShare) throws IOException {
+    Path root = Files.createDirectories(folder.resolve(Long.toString(bytesMax)));
+    node =
+        new TestingNode(
+            root,
+            warehouse(root),
+            config ->
+                config.withCaches(
+                    config.caches().withHotBytesMax(bytesMax).withDiskFreeShare(diskFreeShare)));
+    make("t");
+  }
+
+  /** The tables in their store, which differs between classes. */
+  TestingWarehouse warehouse(Path root) throws IOException {
+    return new TestingWarehouse(root);
+  }
+
+  private void make(String name) {
+    node.warehouse()
+        .table(
+            name,
+            optional(1, "id", Types.LongType.get()),
+            optional(2, "name", Types.StringType.get()),
+            optional(3, "price", Types.DoubleType.get()));
+    node.warehouse()
+        .insert(name, "SELECT range, 'n' || range, CAST(range AS DOUBLE) / 4 FROM range(5000)");
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    node.close();
+  }
+
+  private String answer(String sql) {
+    return TestingNode.json(node.run(TestingEngine.uncached(sql)));
+  }
+
+  private List<String> explained(String sql) throws IOException {
+    List<String> lines = new ArrayList<>();
+    new ObjectMapper().readTree(answer(sql)).forEach(row -> lines.add(row.get(0).asText()));
+    return lines;
+  }
+
+  /** Whether all tables of a statement would be read hot now. */
+  private boolean isHot(String sql) throws IOException {
+    List<String> tables =
+        explained("EXPLAIN " + sql).stream().filter(line -> line.contains("snapshot=")).toList();
+    assertThat(tables).isNotEmpty();
+    return tables.stream().allMatch(line -> line.endsWith(", hot"));
+  }
+
+  /** Asks until all of it is hot; its answer is the same all the time. */
+  private String heat(String sql) throws IOException {
+    String answer = answer(sql);
+    for (int read = 0; !isHot(sql); read++) {
+      assertThat(read).as("reads of " + sql).isLessThan(READS_MAX);
+      assertThat(answer(sql)).isEqualTo(answer);
+    }
+    assertThat(answer(sql)).isEqualTo(answer);
+    return answer;
+  }
+
+  private long hotBytes() {
+    return node.metrics().getSampleValue("weir_hot_bytes").longValue();
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(file -> file.toString().endsWith(".duckdb")).toList();
+    }
+  }
+
+  @Test
+  void shouldAnswerTheSameHot() throws Exception {
+    assertThat(isHot(SUM)).isFalse();
+
+    assertThat(heat(SUM)).isEqualTo("[[4165833,\"n999\"]]");
+
+    assertThat(files()).hasSize(1);
+    assertThat(hotBytes()).isEqualTo(Files.size(files().getFirst()));
+    assertThat(explained("EXPLAIN ANALYZE " + SUM))
+        .anyMatch(line -> line.contains("table: default.t"))
+        .anyMatch(line -> line.contains("snapshot=") && line.endsWith(", hot"))
+        .anyMatch(line -> line.contains("bytes read=0"));
+    assertThat(node.run(TestingEngine.uncached(SUM)).status().stats().filesRead()).isZero();
+  }
+
+  @Test
+  void shouldReadWhatIsNotHotFromItsFiles() throws Exception {
+    heat(SUM);
+
+    for (String sql :
+        List.of(
+            "SELECT max(price) FROM t",
+            "SELECT * FROM t WHERE id = 7",
+            "SELECT t FROM t WHERE id = 7",
+            "SELECT #3 FROM t ORDER BY 1 DESC LIMIT 1",
+            "SELECT COLUMNS('pri.*') FROM t WHERE id = 7",
+            "SELECT x.c FROM t AS x(a, b, c) WHERE x.a = 7",
+            "SELECT id, price FROM t NATURAL JOIN (SELECT 7::BIGINT AS id)")) {
+      assertThat(isHot(sql)).as(sql).isFalse();
+      assertThat(answer(sql)).as(sql).doesNotContain("null");
+    }
+    assertThat(answer("SELECT * FROM t WHERE id = 7")).isEqualTo("[[7,\"n7\",1.75]]");
+  }
+
+  @Test
+  void shouldNameAllColumnsWhenOneIsUnknown() throws Exception {
+    heat(SUM);
+
+    assertThatThrownBy(() -> answer("SELECT prize FROM t"))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> {
+              assertThat(e.code()).isEqualTo(ErrorCode.COLUMN_NOT_FOUND);
+              assertThat(e.hint()).contains("price");
+            });
+  }
+
+  @Test
+  void shouldShowHotTablesByTheirViewsAlone() throws Exception {
+    heat(SUM);
+
+    for (String name : List.of("weir_hot_1.main.t", "weir_hot_1.t", "weir.weir_hot_1.t")) {
+      assertThatThrownBy(() -> answer("SELECT * FROM " + name))
+          .as(name)
+          .isInstanceOfSatisfying(
+              WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND));
+    }
+  }
+
+  @Test
+  void shouldTakeColumnsInThatAreAskedForLater() throws Exception {
+    heat(SUM);
+
+    assertThat(heat("SELECT sum(price) FROM t WHERE name < 'n1000'")).isEqualTo("[[27.75]]");
+
+    assertThat(isHot(SUM)).isTrue();
+    assertThat(node.metrics().getSampleValue("weir_hot_tables")).isEqualTo(1);
+  }
+
+  @Test
+  void shouldAddWhatWasAppended() throws Exception {
+    heat(SUM);
+
+    node.warehouse().insert("t", "VALUES (6000, 'x', 1.0), (NULL, 'zz', NULL)");
+
+    assertThat(isHot(SUM)).isFalse();
+    assertThat(heat(SUM)).isEqualTo("[[4171833,\"x\"]]");
+    assertThat(answer("SELECT count(*), count(id) FROM t")).isEqualTo("[[5002,5001]]");
+    assertThat(isHot("SELECT count(*), count(id) FROM t")).isTrue();
+  }
+
+  @Test
+  void shouldBeginAnewWhenFilesWereTakenAway() throws Exception {
+    heat(SUM);
+    Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+    var first = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
+
+    node.warehouse().insert("t", "VALUES (3, 'only', 1.0)");
+    table.refresh();
+    table.newDelete().deleteFile(first).commit();
+
+    assertThat(heat(SUM)).isEqualTo("[[3,\"only\"]]");
+  }
+
+  @Test
+  void shouldFollowChangesOfTheSchema() throws Exception {
+    heat(SUM);
+    assertThat(answer("SELECT min(price), min(id) FROM t")).isEqualTo("[[0.0,0]]");
+    Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+
+    table.updateSchema().renameColumn("name", "label").deleteColumn("price").commit();
+    table.updateSchema().addColumn("name", Types.IntegerType.get()).commit();
+
+    assertThat(answer("SELECT max(name), max(label) FROM t")).isEqualTo("[[null,\"n999\"]]");
+    assertThat(heat("SELECT max(name), max(label), sum(id) FROM t"))
+        .isEqualTo("[[null,\"n999\",12497500]]");
+  }
+
+  @Test
+  void shouldReadEachStateOfATableAsItWas() throws Exception {
+    heat(SUM);
+    Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+    long then = table.currentSnapshot().snapshotId();
+    node.warehouse().insert("t", "VALUES (6000, 'x', 1.0)");
+
+    String both =
+        "SELECT (SELECT max(id) FROM t), (SELECT max(id) FROM t AT (VERSION => " + then + "))";
+
+    assertThat(answer(both)).isEqualTo("[[6000,4999]]");
+    heat("SELECT max(id), max(name) FROM t");
+    assertThat(heat(both)).isEqualTo("[[6000,4999]]");
+  }
+
+  @Test
+  void shouldReadTheFilesWhenWhatIsHotIsSpoilt() throws Exception {
+    node.warehouse().table("many", optional(1, "id", Types.LongType.get()));
+    node.warehouse().insert("many", "SELECT hash(range) % 1000000007 FROM range(500000)");
+    String first = "SELECT count(id) FROM (SELECT id FROM many LIMIT 10)";
+    String all = "SELECT sum(id), count(DISTINCT id % 1000) FROM many";
+    String answer = answer(all);
+    heat(first);
+    assertThat(isHot(all)).isTrue();
+    Path file = files().getFirst();
+
+    // Most of which the engine has not read yet.
+    int kept = 1 << 20;
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.write(ByteBuffer.wrap(new byte[(int) Files.size(file) - kept]), kept);
+    }
+
+    assertThat(answer(all)).isEqualTo(answer);
+    assertThat(isHot(all)).isFalse();
+    assertThat(node.metrics().getSampleValue("weir_hot_tables")).isZero();
+  }
+
+  @Test
+  void shouldStayWithinItsLimit() throws Exception {
+    stop();
+    open(400_000);
+    for (int i = 0; i < 6; i++) {
+      make("u" + i);
+    }
+
+    for (int i = 0; i < 6; i++) {
+      heat("SELECT sum(id), max(name) FROM u" + i);
+      assertThat(hotBytes()).isLessThanOrEqualTo(400_000);
+    }
+    assertThat(node.metrics().getSampleValue("weir_hot_tables")).isLessThan(6);
+  }
+
+  @Test
+  void shouldAnswerManyAtOnceWhileTablesComeAndGo() throws Exception {
+    stop();
+    open(300_000);
+    for (int i = 0; i < 4; i++) {
+      make("u" + i);
+    }
+    try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+      List<Future<?>> all = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        String table = "u" + i;
+        all.add(
+            threads.submit(
+                () -> {
+                  for (int round = 0; round < 400; round++) {
+                    QueryRequest asked =
+                        TestingEngine.uncached(
+                            "SELECT sum(id) + "
+                                + round
+                                + (round % 7 == 0 ? ", max(name)" : "")
+                                + " FROM "
+                                + table);
+                    assertThat(TestingNode.json(node.run(asked)))
+                        .startsWith("[[" + (12_497_500 + round));
+                  }
+                }));
+      }
+      for (Future<?> one : all) {
+        one.get();
+      }
+    }
+    assertThat(hotBytes()).isLessThanOrEqualTo(300_000);
+    // More than there is room for: some had to go.
+    assertThat(node.metrics().getSampleValue("weir_hot_fills_total"))
+        .isGreaterThan(node.metrics().getSampleValue("weir_hot_tables"));
+  }
+
+  /** Without a byte for it, and on a disk that is to be left free, which leaves 50 kB. */
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1000000, 1"})
+  void shouldKeepNothingHotWithoutRoom(long bytesMax, double diskFreeShare) throws Exception {
+    stop();
+    open(bytesMax, diskFreeShare);
+
+    for (int read = 0; read < 200; read++) {
+      assertThat(answer(SUM)).isEqualTo("[[4165833,\"n999\"]]");
+    }
+
+    assertThat(isHot(SUM)).isFalse();
+    assertThat(files()).isEmpty();
+  }
+}

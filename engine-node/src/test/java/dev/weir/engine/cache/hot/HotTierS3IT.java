@@ -1,0 +1,30 @@
+package dev.weir.engine.cache.hot;
+
+import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingWarehouse;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/** The same over a bucket. */
+@Tag("long")
+class HotTierS3IT extends HotTierIT {
+  private static TestingBucket bucket;
+
+  @BeforeAll
+  static void startBucket() throws Exception {
+    bucket = TestingBucket.start();
+  }
+
+  @AfterAll
+  static void stopBucket() throws Exception {
+    bucket.close();
+  }
+
+  @Override
+  TestingWarehouse warehouse(Path root) throws IOException {
+    return new TestingWarehouse(root, bucket.store());
+  }
+}

@@ -1,0 +1,80 @@
+package dev.weir.engine.cache.hot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class HotWishTest {
+  private static final long ROWS = 1_000_000;
+  private static final int NUMBER = 1;
+  private static final int TEXT = 2;
+  private static final Map<Integer, HotCosts.Column> COSTS =
+      Map.of(NUMBER, new HotCosts.Column(2, false), TEXT, new HotCosts.Column(13, true));
+
+  private final HotWish wish = new HotWish(0);
+
+  private int readsUntilDue(Set<Integer> columns) {
+    return readsUntilDue(columns, 0);
+  }
+
+  private int readsUntilDue(Set<Integer> columns, long checked) {
+    int reads = 0;
+    while (!wish.nearlyDue(ROWS, COSTS).containsAll(columns)
+        || !wish.isDue(columns, ROWS, COSTS, 0)) {
+      wish.missed(columns, ROWS, checked, COSTS, 0);
+      assertThat(++reads).isLessThan(1_000);
+    }
+    return reads;
+  }
+
+  @Test
+  void shouldBeDueWhenReadingHasCostAsMuchAsWriting() {
+    double paid = ROWS * COSTS.get(NUMBER).saved() + HotCosts.TABLE_SAVED;
+    double price = ROWS * COSTS.get(NUMBER).fill() + HotCosts.TABLE_FILL;
+
+    assertThat(readsUntilDue(Set.of(NUMBER))).isEqualTo((int) Math.ceil(price / paid));
+  }
+
+  @Test
+  void shouldWaitLongerForLongTexts() {
+    assertThat(readsUntilDue(Set.of(TEXT)))
+        .isGreaterThan(new HotWishTest().readsUntilDue(Set.of(NUMBER)));
+  }
+
+  @Test
+  void shouldHurryWhereRowsAreDeletedInFiles() {
+    assertThat(readsUntilDue(Set.of(NUMBER), ROWS)).isLessThan(3);
+  }
+
+  @Test
+  void shouldTakeAColumnAlongThatIsNearlyDue() {
+    for (int read = 0; read < 5; read++) {
+      wish.missed(Set.of(NUMBER), ROWS, 0, COSTS, 0);
+    }
+    int reads = readsUntilDue(Set.of(NUMBER, TEXT));
+
+    assertThat(reads).isPositive();
+    assertThat(wish.nearlyDue(ROWS, COSTS)).containsExactlyInAnyOrder(NUMBER, TEXT);
+  }
+
+  @Test
+  void shouldForgetWhatWasPaidLongAgo() {
+    wish.missed(Set.of(NUMBER), 20 * ROWS, 0, COSTS, 0);
+    assertThat(wish.isDue(Set.of(NUMBER), ROWS, COSTS, 0)).isTrue();
+
+    wish.missed(Set.of(NUMBER), 0, 0, COSTS, TimeUnit.HOURS.toNanos(10));
+
+    assertThat(wish.isDue(Set.of(NUMBER), ROWS, COSTS, 0)).isFalse();
+  }
+
+  @Test
+  void shouldCountWhatComesOnTop() {
+    int reads = readsUntilDue(Set.of(NUMBER));
+    assertThat(reads).isPositive();
+
+    assertThat(wish.isDue(Set.of(NUMBER), ROWS, COSTS, 1e12)).isFalse();
+  }
+}

@@ -1,0 +1,208 @@
+package dev.weir.engine.execution.duckdb;
+
+import static org.apache.iceberg.types.Types.NestedField.optional;
+import static org.apache.iceberg.types.Types.NestedField.required;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.testing.TestingDeletes;
+import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.testing.TestingWarehouse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.types.Types;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tables whose rows other engines have deleted without rewriting their files. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DeletedRowsIT {
+  private TestingEngine engine;
+  private TestingWarehouse warehouse;
+  private TestingDeletes deletes;
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws Exception {
+    warehouse = warehouse(folder);
+    engine = new TestingEngine(folder, warehouse);
+    deletes = new TestingDeletes(warehouse, folder);
+  }
+
+  TestingWarehouse warehouse(Path root) throws Exception {
+    return new TestingWarehouse(root);
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    engine.close();
+  }
+
+  private DataFile create(String table) {
+    warehouse.table(
+        table, required(1, "id", Types.LongType.get()), optional(2, "t", Types.StringType.get()));
+    return insert(table, 0);
+  }
+
+  /** Ten thousand rows; every tenth text is null. */
+  private DataFile insert(String table, int from) {
+    return warehouse.insert(
+        table,
+        "SELECT range, CASE WHEN range % 10 = 0 THEN NULL ELSE 't' || range % 100 END FROM range("
+            + from
+            + "::BIGINT, "
+            + (from + 10_000)
+            + ")");
+  }
+
+  private void assertRows(String table, String where, String answer) {
+    String sql = "SELECT count(*), min(id), max(t), sum(id) FROM " + table + " WHERE " + where;
+    assertThat(engine.rows(sql)).as(sql).containsExactly(answer);
+    engine.hot().turn(true);
+    assertThat(engine.rows(sql)).as("hot: " + sql).containsExactly(answer);
+    engine.hot().turn(false);
+  }
+
+  @Test
+  void shouldLeaveOutRowsThatAreDeletedByPosition() {
+    DataFile first = create("positions");
+    DataFile second = insert("positions", 10_000);
+    deletes.byPosition("positions", first, List.of(0L, 1L, 9_999L));
+    deletes.byPosition("positions", first, List.of(2L));
+    insert("positions", 20_000);
+
+    assertRows("positions", "true", "29996,3,t99,449974998");
+    assertRows("positions", "id < 10", "7,3,t9,42");
+    assertRows("positions", "id BETWEEN 19999 AND 20001", "3,19999,t99,60000");
+    assertThat(engine.rows("SELECT count(*) FROM positions")).containsExactly("29996");
+    assertThat(engine.rows("SELECT t FROM positions WHERE id IN (1, 3, 10003)"))
+        .containsExactlyInAnyOrder("t3", "t3");
+    assertThat(engine.rows("SELECT id, t FROM positions WHERE id < 5 ORDER BY t, id LIMIT 2"))
+        .containsExactly("3,t3", "4,t4");
+    assertThat(engine.rows("SELECT id FROM positions ORDER BY id LIMIT 2"))
+        .containsExactly("3", "4");
+    assertThat(second.recordCount()).isEqualTo(10_000);
+  }
+
+  @Test
+  void shouldLeaveOutOlderRowsThatEqualDeletedOnes() {
+    create("equals");
+    deletes.byValue("equals", List.of(1), "VALUES (5::BIGINT), (6), (77777)");
+    deletes.byValue("equals", List.of(2), "VALUES ('t42'), (NULL)");
+    insert("equals", 0);
+
+    // Of the older file: 2 by id, 100 with t42, 1,000 without a text; nothing of the newer one.
+    assertRows("equals", "true", "18898,0,t99," + (2 * 49_995_000 - 11 - 499_200 - 4_995_000));
+    assertRows("equals", "id = 5", "1,5,t5,5");
+    assertRows("equals", "id = 42", "1,42,t42,42");
+    assertThat(engine.rows("SELECT count(*) FROM equals WHERE t IS NULL")).containsExactly("1000");
+  }
+
+  @Test
+  void shouldLeaveOutRowsOfDeletionVectors() {
+    DataFile first = create("vectors");
+    deletes.upgrade("vectors");
+    deletes.byVector("vectors", first, List.of(0L, 7L));
+    long before = deletes.snapshot("vectors");
+    deletes.byVector("vectors", first, List.of(8L));
+
+    assertRows("vectors", "id < 10", "7,1,t9,30");
+    assertThat(engine.rows("SELECT count(*) FROM vectors AT (VERSION => " + before + ")"))
+        .containsExactly("9998");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "3, 2"})
+  void shouldAgreeWithAModelWhateverIsDeletedHow(int version, int seed) {
+    record Row(long id, String file, long position) {}
+    String table = "random" + seed;
+    Random random = new Random(seed);
+    List<DataFile> files = new ArrayList<>(List.of(create(table)));
+    if (version == 3) {
+      deletes.upgrade(table);
+    }
+    List<Row> rows = new ArrayList<>();
+    for (int step = 0; step < 12; step++) {
+      if (rows.isEmpty() || random.nextInt(3) == 0) {
+        int from = random.nextInt(3) * 5_000;
+        DataFile file = rows.isEmpty() ? files.getFirst() : insert(table, from);
+        int start = rows.isEmpty() ? 0 : from;
+        files.add(file);
+        IntStream.range(0, 10_000).forEach(i -> rows.add(new Row(start + i, file.location(), i)));
+      } else if (random.nextBoolean()) {
+        DataFile file = files.get(random.nextInt(files.size()));
+        Set<Long> gone =
+            random.longs(50, 0, 10_000).boxed().collect(Collectors.toCollection(TreeSet::new));
+        if (version == 3) {
+          deletes.byVector(table, file, List.copyOf(gone));
+        } else {
+          deletes.byPosition(table, file, List.copyOf(gone));
+        }
+        rows.removeIf(row -> row.file().equals(file.location()) && gone.contains(row.position()));
+      } else {
+        Set<Long> gone =
+            random.longs(50, 0, 20_000).boxed().collect(Collectors.toCollection(TreeSet::new));
+        deletes.byValue(
+            table,
+            List.of(1),
+            gone.stream()
+                .map(id -> "(" + id + "::BIGINT)")
+                .collect(Collectors.joining(", ", "VALUES ", "")));
+        rows.removeIf(row -> gone.contains(row.id()));
+      }
+      assertThat(engine.rows("SELECT count(*), sum(id) FROM " + table))
+          .as("step " + step)
+          .containsExactly(rows.size() + "," + rows.stream().mapToLong(Row::id).sum());
+    }
+  }
+
+  @Test
+  void shouldReadNoDeletesOfOtherTables() {
+    DataFile file = create("victim");
+    create("thief");
+    deletes.byPositionOf("victim", "thief", file, List.of(0L));
+
+    assertThatThrownBy(() -> engine.rows("SELECT count(*) FROM thief"))
+        .isInstanceOfSatisfying(
+            WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED));
+  }
+
+  @Test
+  void shouldLeaveOutDeletedRowsOfFilesWithoutFieldIds() {
+    warehouse.table("added", required(1, "id", Types.LongType.get()));
+    warehouse.add("added", "VALUES (1::BIGINT), (2), (3)");
+    deletes.byValue("added", List.of(1), "VALUES (1::BIGINT)");
+
+    assertThat(engine.rows("SELECT id FROM added ORDER BY id")).containsExactly("2", "3");
+  }
+
+  @Test
+  void shouldSayWhatItCannotRead() {
+    warehouse.table("clash", required(1, "file_row_number", Types.LongType.get()));
+    DataFile file = warehouse.insert("clash", "VALUES (1::BIGINT), (2)");
+    deletes.byPosition("clash", file, List.of(0L));
+
+    assertThatThrownBy(() -> engine.rows("SELECT count(*) FROM clash"))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> {
+              assertThat(e.code()).isEqualTo(ErrorCode.STATEMENT_NOT_SUPPORTED);
+              assertThat(e.getMessage()).contains("file_row_number");
+            });
+  }
+}

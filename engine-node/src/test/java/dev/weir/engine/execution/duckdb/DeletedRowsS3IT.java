@@ -1,0 +1,24 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingWarehouse;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+
+/** The same over a bucket. */
+@Tag("long")
+class DeletedRowsS3IT extends DeletedRowsIT {
+  private TestingBucket bucket;
+
+  @Override
+  TestingWarehouse warehouse(Path root) throws Exception {
+    bucket = TestingBucket.start();
+    return new TestingWarehouse(root, bucket.store());
+  }
+
+  @AfterAll
+  void stopBucket() throws Exception {
+    bucket.close();
+  }
+}

@@ -1,0 +1,272 @@
+package dev.weir.engine.execution.duckdb;
+
+import static org.apache.iceberg.types.Types.NestedField.optional;
+import static org.apache.iceberg.types.Types.NestedField.required;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.testing.TestingWarehouse;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.UpdateSchema;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.expressions.Literal;
+import org.apache.iceberg.mapping.MappingUtil;
+import org.apache.iceberg.mapping.NameMappingParser;
+import org.apache.iceberg.types.Types;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data files that are older than the schema or the partitions of their table. */
+class EvolvedTablesIT {
+  @TempDir static Path folder;
+  private static TestingEngine engine;
+  private static TestingWarehouse warehouse;
+
+  @BeforeAll
+  static void start() throws Exception {
+    engine = new TestingEngine(folder);
+    warehouse = engine.warehouse();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    engine.close();
+  }
+
+  private static Table load(String table) {
+    return warehouse.meta().catalog().loadTable(TestingWarehouse.id(table));
+  }
+
+  private static void evolve(String table, Consumer<UpdateSchema> change) {
+    UpdateSchema update = load(table).updateSchema();
+    change.accept(update);
+    update.commit();
+  }
+
+  @Test
+  void shouldFollowColumnsThroughRenamesRemovalsAndWiderTypes() {
+    warehouse.table(
+        "columns",
+        required(1, "id", Types.IntegerType.get()),
+        optional(2, "a", Types.StringType.get()),
+        optional(3, "b", Types.StringType.get()),
+        optional(4, "f", Types.FloatType.get()),
+        optional(5, "d", Types.DecimalType.of(5, 2)));
+    warehouse.insert("columns", "VALUES (1::INTEGER, 'a1', 'b1', 1.5::FLOAT, 1.25::DECIMAL(5,2))");
+
+    // The names of a and b change places, by way of a third.
+    evolve("columns", schema -> schema.renameColumn("a", "c"));
+    evolve("columns", schema -> schema.renameColumn("b", "a"));
+    evolve("columns", schema -> schema.renameColumn("c", "b"));
+    evolve(
+        "columns",
+        schema ->
+            schema
+                .updateColumn("id", Types.LongType.get())
+                .updateColumn("f", Types.DoubleType.get())
+                .updateColumn("d", Types.DecimalType.of(12, 2)));
+    warehouse.insert(
+        "columns", "VALUES (3000000000, 'b2', 'a2', 2.5::DOUBLE, 1234567890.25::DECIMAL(12,2))");
+
+    assertThat(engine.rows("SELECT id, a, b, f, d FROM columns ORDER BY id"))
+        .containsExactly("1,b1,a1,1.5,1.25", "3000000000,a2,b2,2.5,1234567890.25");
+    assertThat(engine.rows("SELECT id FROM columns WHERE a = 'b1' AND d < 2")).containsExactly("1");
+
+    evolve("columns", schema -> schema.deleteColumn("a"));
+    evolve("columns", schema -> schema.addColumn("a", Types.StringType.get()));
+    assertThat(engine.rows("SELECT a FROM columns")).containsExactly("null", "null");
+  }
+
+  @Test
+  void shouldFollowFieldsInsideOfColumns() {
+    warehouse.table(
+        "nested",
+        required(1, "id", Types.LongType.get()),
+        optional(
+            2,
+            "s",
+            Types.StructType.of(
+                optional(3, "x", Types.IntegerType.get()),
+                optional(4, "y", Types.StringType.get()))),
+        optional(
+            5,
+            "l",
+            Types.ListType.ofOptional(
+                6,
+                Types.StructType.of(
+                    optional(7, "p", Types.IntegerType.get()),
+                    optional(8, "q", Types.IntegerType.get())))));
+    warehouse.insert(
+        "nested",
+        "VALUES (1::BIGINT, {'x': 5::INTEGER, 'y': 'why'}, [{'p': 1::INTEGER, 'q': 2::INTEGER}])");
+
+    evolve("nested", schema -> schema.renameColumn("s.x", "z"));
+    evolve("nested", schema -> schema.updateColumn("s.z", Types.LongType.get()));
+    evolve("nested", schema -> schema.deleteColumn("s.y"));
+    evolve("nested", schema -> schema.addColumn("s", "x", Types.StringType.get()));
+    evolve("nested", schema -> schema.renameColumn("l.element.p", "r"));
+
+    assertThat(engine.rows("SELECT s.z, s.x, l[1].r, l[1].q FROM nested"))
+        .containsExactly("5,null,1,2");
+  }
+
+  @Test
+  void shouldGiveOldRowsTheDefaultOfANewColumn() {
+    warehouse.table("defaults", required(1, "id", Types.LongType.get()));
+    warehouse.insert("defaults", "VALUES (1::BIGINT)");
+    load("defaults").updateProperties().set(TableProperties.FORMAT_VERSION, "3").commit();
+    evolve(
+        "defaults",
+        schema ->
+            schema
+                .addColumn("n", Types.IntegerType.get(), "", Literal.of(42))
+                .addColumn("t", Types.StringType.get(), "", Literal.of("it's"))
+                .addColumn(
+                    "d",
+                    Types.DateType.get(),
+                    "",
+                    Literal.of("2026-02-03").to(Types.DateType.get()))
+                .addColumn(
+                    "z",
+                    Types.TimestampType.withoutZone(),
+                    "",
+                    Literal.of("2026-02-03T04:05:06.000007").to(Types.TimestampType.withoutZone()))
+                .addColumn("m", Types.DecimalType.of(9, 2), "", Literal.of(new BigDecimal("1.25")))
+                .addColumn("b", Types.BooleanType.get(), "", Literal.of(true))
+                .addColumn(
+                    "x",
+                    Types.BinaryType.get(),
+                    "",
+                    Literal.of(ByteBuffer.wrap(new byte[] {1, -1}))));
+
+    assertThat(engine.rows("SELECT id, n, t, d, z, m, b, hex(x) FROM defaults"))
+        .containsExactly("1,42,it's,2026-02-03,2026-02-03 04:05:06.000007,1.25,true,01FF");
+    assertThat(engine.rows("SELECT count(*) FROM defaults WHERE n = 42 AND b"))
+        .containsExactly("1");
+    assertThat(engine.rows("SELECT count(*) FROM defaults WHERE n IS NULL")).containsExactly("0");
+  }
+
+  @Test
+  void shouldReadFilesWithoutFieldIdsByTheNamesThatTheyHad() {
+    warehouse.table(
+        "added",
+        required(1, "id", Types.LongType.get()),
+        optional(2, "a", Types.StringType.get()),
+        optional(3, "s", Types.StructType.of(optional(4, "x", Types.LongType.get()))));
+    Table table = load("added");
+    table
+        .updateProperties()
+        .set(
+            TableProperties.DEFAULT_NAME_MAPPING,
+            NameMappingParser.toJson(MappingUtil.create(table.schema())))
+        .commit();
+    warehouse.add("added", "VALUES (1::BIGINT, 'one', {'x': 10::BIGINT}), (2, 'two', {'x': 20})");
+    evolve("added", schema -> schema.renameColumn("a", "b"));
+    evolve("added", schema -> schema.addColumn("c", Types.StringType.get()));
+    warehouse.insert("added", "VALUES (3::BIGINT, 'three', {'x': 30::BIGINT}, 'new')");
+
+    assertThat(engine.rows("SELECT id, b, s.x, c FROM added ORDER BY id"))
+        .containsExactly("1,one,10,null", "2,two,20,null", "3,three,30,new");
+    assertThat(engine.rows("SELECT id FROM added WHERE b = 'two'")).containsExactly("2");
+  }
+
+  @Test
+  void shouldReadFilesWithoutFieldIdsAndWithoutAMapping() {
+    warehouse.table("plain", required(1, "id", Types.LongType.get()));
+    warehouse.add("plain", "VALUES (1::BIGINT), (2)");
+
+    assertThat(engine.rows("SELECT sum(id) FROM plain")).containsExactly("3");
+  }
+
+  @Test
+  void shouldTakeWhatFilesLackFromTheirPartition() {
+    warehouse.table(
+        "hive",
+        required(1, "id", Types.LongType.get()),
+        optional(2, "region", Types.StringType.get()));
+    load("hive").updateSpec().addField("region").commit();
+    load("hive")
+        .updateProperties()
+        .set(
+            TableProperties.DEFAULT_NAME_MAPPING,
+            NameMappingParser.toJson(MappingUtil.create(load("hive").schema())))
+        .commit();
+    warehouse.addMigrated("hive", "VALUES (1::BIGINT), (2)", "region", "north");
+    warehouse.addMigrated("hive", "VALUES (3::BIGINT)", "region", "it's south");
+    warehouse.insert("hive", "VALUES (4::BIGINT, 'west')", "west");
+
+    assertThat(engine.rows("SELECT id, region FROM hive ORDER BY id"))
+        .containsExactly("1,north", "2,north", "3,it's south", "4,west");
+    assertThat(engine.rows("SELECT id FROM hive WHERE region = 'it''s south'"))
+        .containsExactly("3");
+  }
+
+  @Test
+  void shouldCutNanosecondsToMicroseconds() {
+    warehouse.table("nanos", required(1, "id", Types.LongType.get()));
+    load("nanos").updateProperties().set(TableProperties.FORMAT_VERSION, "3").commit();
+    evolve("nanos", schema -> schema.addColumn("t", Types.TimestampNanoType.withoutZone()));
+    warehouse.insert(
+        "nanos", "VALUES (1::BIGINT, '2020-12-31 23:59:59.999999999'::TIMESTAMP_NS), (2, NULL)");
+
+    assertThat(engine.rows("SELECT id, t, typeof(t), year(t) FROM nanos ORDER BY id"))
+        .containsExactly("1,2020-12-31 23:59:59.999999,TIMESTAMP,2020", "2,null,TIMESTAMP,null");
+    assertThat(engine.rows("SELECT id FROM nanos WHERE t > TIMESTAMP '2020-12-31 23:59:59'"))
+        .containsExactly("1");
+  }
+
+  @Test
+  void shouldNameColumnsThatDifferInCaseOnly() {
+    warehouse.table(
+        "letters",
+        required(1, "id", Types.LongType.get()),
+        optional(2, "body", Types.StringType.get()));
+    warehouse.insert("letters", "VALUES (1::BIGINT, 'small')");
+    evolve("letters", schema -> schema.addColumn("Body", Types.StringType.get()));
+
+    assertThatThrownBy(() -> engine.rows("SELECT id FROM letters"))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> {
+              assertThat(e.code()).isEqualTo(ErrorCode.STATEMENT_NOT_SUPPORTED);
+              assertThat(e.getMessage()).contains("body and Body");
+            });
+
+    evolve("letters", schema -> schema.renameColumn("Body", "head"));
+    assertThat(engine.rows("SELECT * FROM letters")).containsExactly("1,small,null");
+  }
+
+  @Test
+  void shouldReadFilesOfAllPartitionSpecs() {
+    warehouse.table(
+        "parts",
+        required(1, "id", Types.LongType.get()),
+        optional(2, "region", Types.StringType.get()));
+    warehouse.insert("parts", "VALUES (1::BIGINT, 'north'), (2, 'south')");
+    load("parts").updateSpec().addField("region").commit();
+    warehouse.insert("parts", "VALUES (3::BIGINT, 'north')", "north");
+    warehouse.insert("parts", "VALUES (4::BIGINT, 'south')", "south");
+    load("parts")
+        .updateSpec()
+        .removeField("region")
+        .addField(Expressions.truncate("id", 10))
+        .commit();
+    warehouse.insert("parts", "VALUES (15::BIGINT, 'north'), (16, 'south')", "10");
+
+    assertThat(engine.rows("SELECT id FROM parts WHERE region = 'north' ORDER BY id"))
+        .containsExactly("1", "3", "15");
+    assertThat(engine.rows("SELECT region FROM parts WHERE id IN (2, 16)"))
+        .containsExactly("south", "south");
+    assertThat(engine.rows("SELECT count(*) FROM parts WHERE id > 10")).containsExactly("2");
+  }
+}

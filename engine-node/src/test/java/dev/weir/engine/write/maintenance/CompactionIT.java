@@ -1,0 +1,167 @@
+package dev.weir.engine.write.maintenance;
+
+import static dev.weir.engine.testing.TestingNode.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.engine.testing.TestingDeletes;
+import dev.weir.engine.testing.TestingNode;
+import dev.weir.engine.testing.TestingWarehouse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.io.CloseableIterable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(120)
+class CompactionIT {
+  private static final String ANSWER = "SELECT count(*), sum(id), sum(n), min(s), max(s) FROM t";
+
+  @TempDir Path root;
+  private TestingNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = open(root);
+  }
+
+  TestingNode open(Path folder) throws Exception {
+    return TestingNode.withStatements(folder);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    node.close();
+  }
+
+  private String ask(String sql) {
+    return json(node.administer(sql));
+  }
+
+  private int files() {
+    return (int) node.administer("SHOW FILES FROM t").status().stats().rowsReturned();
+  }
+
+  private void insert(int batches, int rows) {
+    for (int batch = 0; batch < batches; batch++) {
+      ask(
+          "INSERT INTO t SELECT range * %d + %d, range, 'row ' || range FROM range(%d)"
+              .formatted(batches, batch, rows));
+    }
+  }
+
+  @Test
+  void shouldMakeOneSortedFileOfManyAndChangeNoAnswer() {
+    ask("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
+    insert(20, 100);
+    ask("ALTER TABLE t ADD COLUMN late BIGINT");
+    ask("DELETE FROM t WHERE id < 10");
+    String before = ask(ANSWER);
+    int filesBefore = files();
+    assertThat(filesBefore).isEqualTo(20);
+
+    assertThat(ask("OPTIMIZE TABLE t")).startsWith("[[20,1,1990,");
+
+    assertThat(files()).isEqualTo(1);
+    assertThat(ask(ANSWER)).isEqualTo(before);
+    assertThat(ask("SELECT n, s, late FROM t WHERE id = 51")).isEqualTo("[[2,\"row 2\",null]]");
+    // There is nothing left to do, and rows can be changed as before.
+    assertThat(ask("OPTIMIZE TABLE t")).isEqualTo("[[0,0,0,0]]");
+    ask("DELETE FROM t WHERE n = 5");
+    assertThat(ask("SELECT count(*) FROM t")).isEqualTo("[[1970]]");
+  }
+
+  @Test
+  void shouldKeepToTheSizeThatFilesAreToHave() {
+    ask(
+        "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)"
+            + " WITH (target_file_size = '200KB', row_group_rows = 2048)");
+    for (int batch = 0; batch < 8; batch++) {
+      ask(
+          "INSERT INTO t SELECT range * 8 + "
+              + batch
+              + ", 1, md5(range::VARCHAR) FROM range(2000)");
+    }
+    int before = files();
+    String answer = ask(ANSWER);
+
+    ask("OPTIMIZE t");
+
+    assertThat(files()).isBetween(2, before - 1);
+    assertThat(ask(ANSWER)).isEqualTo(answer);
+  }
+
+  private DataFile file() throws IOException {
+    try (CloseableIterable<FileScanTask> files =
+        node.warehouse()
+            .meta()
+            .catalog()
+            .loadTable(TestingWarehouse.id("t"))
+            .newScan()
+            .planFiles()) {
+      return files.iterator().next().file();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldTakeOutRowsThatOtherEnginesHaveDeleted(int version) throws Exception {
+    ask(
+        "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR) WITH (format_version = "
+            + version
+            + ")");
+    insert(1, 1_000);
+    TestingDeletes deletes = new TestingDeletes(node.warehouse(), root);
+    if (version == 2) {
+      deletes.byPosition("t", file(), List.of(0L, 7L, 7L));
+      deletes.byValue("t", List.of(1), "VALUES (100::BIGINT)");
+    } else {
+      deletes.byVector("t", file(), List.of(0L, 7L, 100L));
+    }
+    assertThat(ask("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499393]]");
+
+    assertThat(ask("OPTIMIZE TABLE t")).startsWith("[[1,1,997,");
+
+    assertThat(ask("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499393]]");
+    ask("DELETE FROM t WHERE id = 5");
+    ask("INSERT INTO t VALUES (7, 0, 'again')");
+    assertThat(ask("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499395]]");
+    assertThat(ask("OPTIMIZE TABLE t")).startsWith("[[2,1,997,");
+  }
+
+  @Test
+  void shouldLoseNoChangeThatIsMadeMeanwhile() throws Exception {
+    ask("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
+    insert(20, 50);
+    FutureTask<Void> changes =
+        new FutureTask<>(
+            () -> {
+              for (int i = 0; i < 8; i++) {
+                ask("INSERT INTO t VALUES (" + (100_000 + i) + ", 1, 'new')");
+                ask("DELETE FROM t WHERE id = " + i);
+                ask("UPDATE t SET n = -1 WHERE id = " + (500 + i));
+              }
+              return null;
+            });
+    Thread.ofPlatform().start(changes);
+    while (!changes.isDone()) {
+      ask("OPTIMIZE TABLE t");
+      Thread.sleep(100);
+    }
+
+    changes.get();
+    assertThat(
+            ask(
+                "SELECT count(*), count(*) FILTER (id < 20), count(*) FILTER (n = -1),"
+                    + " count(*) FILTER (id >= 100000) FROM t"))
+        .isEqualTo("[[1000,12,8,8]]");
+  }
+}

@@ -1,0 +1,111 @@
+package dev.weir.client.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.WeirApi;
+import dev.weir.crds.condition.Condition;
+import dev.weir.crds.connection.Connection;
+import dev.weir.crds.connection.ConnectionSpec;
+import dev.weir.crds.connection.ConnectionStatus;
+import dev.weir.crds.connection.ConnectionType;
+import dev.weir.sql.SqlText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies connections: the warehouse connects, and has the tables of the database in its catalog
+ * from then on. Each time it looks what tables there are.
+ */
+final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> {
+
+  @Override
+  public List<Reference> references(Connection resource) {
+    return Reference.of(resource.getSpec().warehouseRef(), null);
+  }
+
+  @Override
+  public Outcome<ConnectionStatus> apply(WeirApi api, Connection resource) {
+    String name = name(resource);
+    ConnectionStatus before = resource.getStatus();
+    if (before != null && before.catalogName() != null && !before.catalogName().equals(name)) {
+      drop(api, before.catalogName());
+    }
+    JsonNode found =
+        SqlStatements.ask(
+            api,
+            "CREATE OR REPLACE CONNECTION "
+                + SqlText.name(name)
+                + " AS "
+                + SqlText.string(settings(resource.getSpec()).toString()));
+    String server = found.path(0).asText();
+    long tables = found.path(1).asLong();
+    return Outcome.asSpecified(
+        new ConnectionStatus(List.of(), null, name, server, tables, null, null),
+        server + " with " + tables + (tables == 1 ? " table" : " tables"));
+  }
+
+  /** As the warehouse calls it; null when it does not know the type. */
+  private static @Nullable String typeText(ConnectionType type) {
+    return switch (type) {
+      case POSTGRESQL -> "PostgreSQL";
+      case MYSQL -> "MySQL";
+      case TRINO -> "Trino";
+      case JDBC -> null;
+    };
+  }
+
+  /** What the warehouse has to know. Pure. */
+  static ObjectNode settings(ConnectionSpec spec) {
+    ObjectNode settings =
+        WeirApi.object().put("type", typeText(spec.type())).put("host", spec.host());
+    if (spec.port() != null) {
+      settings.put("port", spec.port());
+    }
+    settings.put("database", spec.database());
+    if (spec.secretRef() != null) {
+      settings.put("secret", spec.secretRef().name());
+    }
+    spec.properties()
+        .forEach((name, value) -> settings.withObjectProperty("properties").put(name, value));
+    spec.schemas().forEach(schema -> settings.withArrayProperty("schemas").add(schema));
+    return settings
+        .put("connectionsMax", spec.connectionsMax())
+        .put("requireTls", spec.requireTls())
+        .put("rowsMax", spec.rowsMax())
+        .put("timeoutSeconds", spec.timeoutSeconds());
+  }
+
+  @Override
+  public ConnectionStatus status(
+      Connection resource,
+      @Nullable ConnectionStatus facts,
+      List<Condition> conditions,
+      @Nullable Long generation,
+      @Nullable String lastError) {
+    return facts == null
+        ? new ConnectionStatus(conditions, generation, null, null, null, null, lastError)
+        : new ConnectionStatus(
+            conditions,
+            generation,
+            facts.catalogName(),
+            facts.serverVersion(),
+            facts.tables(),
+            null,
+            lastError);
+  }
+
+  @Override
+  public String delete(WeirApi api, Connection resource) {
+    drop(api, name(resource));
+    return "connection " + name(resource) + " was dropped; nothing has changed in its database";
+  }
+
+  private static void drop(WeirApi api, String name) {
+    SqlStatements.run(api, "DROP CONNECTION IF EXISTS " + SqlText.name(name));
+  }
+
+  private static String name(Connection resource) {
+    String name = resource.getSpec().catalogName();
+    return name == null ? resource.getMetadata().getName().replace('-', '_') : name;
+  }
+}

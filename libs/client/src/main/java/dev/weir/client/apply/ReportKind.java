@@ -1,0 +1,77 @@
+package dev.weir.client.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.WeirApi;
+import dev.weir.crds.condition.Condition;
+import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Applies reports: the web app checks and stores them, and workers send them. */
+final class ReportKind implements ContentKind<Report, ReportStatus> {
+  private static final String COLLECTION = "/api/v1/reports";
+
+  @Override
+  public List<Reference> references(Report resource) {
+    return Reference.of(resource.getSpec().warehouseRef(), resource.getSpec().computeClusterRef());
+  }
+
+  @Override
+  public Outcome<ReportStatus> apply(WeirApi api, Report resource) {
+    JsonNode status = WebContent.apply(api, COLLECTION, resource);
+    return Outcome.asSpecified(
+            new ReportStatus(
+                List.of(),
+                null,
+                text(status, "lastRunTime"),
+                text(status, "lastRunState"),
+                text(status, "nextRunTime"),
+                status.hasNonNull("alerting") ? status.path("alerting").asBoolean() : null,
+                status.hasNonNull("sent") ? status.path("sent").asLong() : null,
+                null),
+            resource.getSpec().suspend()
+                ? "suspended: nothing is sent"
+                : recipients(resource.getSpec().recipients().size()))
+        .with(LastRun.of(status, !resource.getSpec().suspend()));
+  }
+
+  @Override
+  public Outcome<ReportStatus> check(WeirApi api, Report resource) {
+    WebContent.check(api, COLLECTION, resource);
+    return ContentKind.super.check(api, resource);
+  }
+
+  private static String recipients(int count) {
+    return count + (count == 1 ? " recipient" : " recipients");
+  }
+
+  private static @Nullable String text(JsonNode status, String field) {
+    return status.path(field).textValue();
+  }
+
+  @Override
+  public ReportStatus status(
+      Report resource,
+      @Nullable ReportStatus facts,
+      List<Condition> conditions,
+      @Nullable Long generation,
+      @Nullable String lastError) {
+    return new ReportStatus(
+        conditions,
+        generation,
+        facts == null ? null : facts.lastRunTime(),
+        facts == null ? null : facts.lastRunState(),
+        facts == null ? null : facts.nextRunTime(),
+        facts == null ? null : facts.alerting(),
+        facts == null ? null : facts.sent(),
+        lastError);
+  }
+
+  @Override
+  public String delete(WeirApi api, Report resource) {
+    return WebContent.delete(api, COLLECTION, resource)
+        ? resource.label() + " deleted"
+        : resource.label() + " was not there";
+  }
+}

@@ -1,0 +1,160 @@
+package dev.weir.client.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.WeirApi;
+import dev.weir.crds.DeletionPolicy;
+import dev.weir.crds.condition.Condition;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.table.Table;
+import dev.weir.crds.table.TableLoads;
+import dev.weir.crds.table.TableStatus;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Applies tables by SQL, after a look at what the catalog has. */
+final class TableKind implements ContentKind<Table, TableStatus> {
+  /**
+   * What a property of the table starts with that says of a load that it happened; its id follows.
+   */
+  private static final String LOADED = "weir.loaded.";
+
+  @Override
+  public List<Reference> references(Table resource) {
+    return Reference.of(resource.getSpec().warehouseRef(), null);
+  }
+
+  @Override
+  public Outcome<TableStatus> apply(WeirApi api, Table resource) {
+    String path = path(resource);
+    JsonNode stored = api.find(path).orElse(null);
+    TablePlan plan = TablePlan.of(resource, stored);
+    if (!plan.problems().isEmpty()) {
+      return refused(resource, stored, plan);
+    }
+    for (String statement : plan.statements()) {
+      SqlStatements.run(api, statement);
+    }
+    boolean changed = stored == null || !plan.statements().isEmpty();
+    JsonNode now = changed ? api.get(path) : stored;
+    if (changed) {
+      // What names columns by their ids can only be set once they are there.
+      for (String statement : TablePlan.of(resource, now).statements()) {
+        SqlStatements.run(api, statement);
+      }
+    }
+    TableStatus facts = facts(resource, now);
+    int toLoad = TableLoads.pending(resource.getSpec(), facts).size();
+    return toLoad == 0
+        ? counted(facts)
+        : new Outcome<>(facts, null, Reason.LOADING, toLoad + " files are to be loaded");
+  }
+
+  @Override
+  public Outcome<TableStatus> check(WeirApi api, Table resource) {
+    JsonNode stored = api.find(path(resource)).orElse(null);
+    TablePlan plan = TablePlan.of(resource, stored);
+    return plan.problems().isEmpty()
+        ? ContentKind.super.check(api, resource)
+        : refused(resource, stored, plan);
+  }
+
+  /** The current counts of a table that was applied; changes nothing. */
+  static Outcome<TableStatus> count(WeirApi api, Table resource) {
+    return counted(facts(resource, api.get(path(resource))));
+  }
+
+  private static Outcome<TableStatus> counted(TableStatus facts) {
+    String rows = facts.rows() + (facts.rows() == 1 ? " row" : " rows");
+    List<String> warnings = facts.warnings();
+    if (warnings.isEmpty()) {
+      return Outcome.asSpecified(facts, rows);
+    }
+    String more =
+        warnings.size() == 1 ? "" : " (" + (warnings.size() - 1) + " more in status.warnings)";
+    return Outcome.asSpecified(facts, rows + "; warning: " + warnings.getFirst() + more);
+  }
+
+  private static String path(Table resource) {
+    return "/api/v1/catalog/"
+        + WeirApi.step(resource.getSpec().namespace())
+        + "/"
+        + WeirApi.step(TablePlan.name(resource));
+  }
+
+  private static Outcome<TableStatus> refused(
+      Table resource, @Nullable JsonNode stored, TablePlan plan) {
+    TableStatus before = resource.getStatus();
+    return new Outcome<>(
+        before != null && before.uuid() != null ? before : facts(resource, stored),
+        false,
+        Reason.INCOMPATIBLE_CHANGE,
+        String.join("\n", plan.problems()));
+  }
+
+  private static TableStatus facts(Table resource, @Nullable JsonNode stored) {
+    JsonNode at = stored == null ? WeirApi.object() : stored;
+    return new TableStatus(
+        List.of(),
+        null,
+        TablePlan.fullName(resource),
+        at.path("uuid").asText(null),
+        at.path("rows").asLong(),
+        at.path("bytes").asLong(),
+        at.path("files").asInt(),
+        loaded(at),
+        warnings(resource, stored),
+        null);
+  }
+
+  /** Only the status stores warnings: they quote values that readers of the table may not see. */
+  private static List<String> warnings(Table resource, @Nullable JsonNode stored) {
+    TableStatus before = resource.getStatus();
+    List<String> warnings = before == null ? List.of() : before.warnings();
+    return stored == null ? warnings : TableLoads.warningsOf(warnings, loaded(stored));
+  }
+
+  /** The table itself remembers its loads: a status may be older than what it is about. */
+  private static List<String> loaded(JsonNode stored) {
+    return stored.path("properties").properties().stream()
+        .map(Map.Entry::getKey)
+        .filter(name -> name.startsWith(LOADED))
+        .map(name -> name.substring(LOADED.length()))
+        .sorted()
+        .toList();
+  }
+
+  @Override
+  public TableStatus status(
+      Table resource,
+      @Nullable TableStatus facts,
+      List<Condition> conditions,
+      @Nullable Long generation,
+      @Nullable String lastError) {
+    TableStatus known = facts == null ? facts(resource, null) : facts;
+    return new TableStatus(
+        conditions,
+        generation,
+        known.table(),
+        known.uuid(),
+        known.rows(),
+        known.bytes(),
+        known.files(),
+        known.loaded(),
+        known.warnings(),
+        lastError);
+  }
+
+  @Override
+  public String delete(WeirApi api, Table resource) {
+    String name = TablePlan.fullName(resource);
+    if (resource.getSpec().deletionPolicy() == DeletionPolicy.RETAIN) {
+      api.find(path(resource))
+          .flatMap(stored -> TablePlan.release(resource, stored))
+          .ifPresent(statement -> SqlStatements.run(api, statement));
+      return "table " + name + " was kept with its data: its deletionPolicy is Retain";
+    }
+    SqlStatements.run(api, "DROP TABLE IF EXISTS " + TablePlan.quotedName(resource));
+    return "table " + name + " was dropped: its deletionPolicy is Delete";
+  }
+}

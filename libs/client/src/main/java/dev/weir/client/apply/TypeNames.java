@@ -1,0 +1,77 @@
+package dev.weir.client.apply;
+
+import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.SqlType;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** SQL types in the one spelling in which two can be compared. Pure. */
+final class TypeNames {
+  private static final Map<String, String> ALIASES =
+      Map.ofEntries(
+          Map.entry("BOOL", "BOOLEAN"),
+          Map.entry("LOGICAL", "BOOLEAN"),
+          Map.entry("TINYINT", "INTEGER"),
+          Map.entry("SMALLINT", "INTEGER"),
+          Map.entry("INT", "INTEGER"),
+          Map.entry("INT4", "INTEGER"),
+          Map.entry("INT8", "BIGINT"),
+          Map.entry("LONG", "BIGINT"),
+          Map.entry("REAL", "FLOAT"),
+          Map.entry("FLOAT4", "FLOAT"),
+          Map.entry("FLOAT8", "DOUBLE"),
+          Map.entry("DOUBLE PRECISION", "DOUBLE"),
+          Map.entry("NUMERIC", "DECIMAL"),
+          Map.entry("TEXT", "VARCHAR"),
+          Map.entry("STRING", "VARCHAR"),
+          Map.entry("CHAR", "VARCHAR"),
+          Map.entry("BYTEA", "BLOB"),
+          Map.entry("BINARY", "BLOB"),
+          Map.entry("VARBINARY", "BLOB"),
+          Map.entry("DATETIME", "TIMESTAMP"),
+          Map.entry("TIMESTAMP WITHOUT TIME ZONE", "TIMESTAMP"),
+          Map.entry("TIMESTAMP WITH TIME ZONE", "TIMESTAMPTZ"));
+
+  private TypeNames() {}
+
+  /**
+   * {@code int} and {@code INTEGER} give the same, {@code decimal( 12, 2 )} and {@code
+   * NUMERIC(12,2)} too.
+   */
+  static String normalise(String type) {
+    try {
+      return canonical(SqlType.parse(type));
+    } catch (SqlSyntaxException e) {
+      // The engine reports the error when the type is applied.
+      return type.strip().toUpperCase(Locale.ROOT);
+    }
+  }
+
+  private static String canonical(SqlType type) {
+    String kind = ALIASES.getOrDefault(type.kind(), type.kind());
+    String numbers = type.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
+    if (type.isList()) {
+      return canonical(type.member(0)) + "[" + numbers + "]";
+    }
+    if (!type.members().isEmpty()) {
+      return type.members().stream()
+          .map(
+              member ->
+                  SqlText.name(member.name().toUpperCase(Locale.ROOT))
+                      + " "
+                      + canonical(member.type()))
+          .collect(Collectors.joining(",", kind + "(", ")"));
+    }
+    if (kind.equals("FLOAT") && type.numbers().size() == 1) {
+      return type.numbers().getFirst() <= Float.PRECISION ? "FLOAT" : "DOUBLE";
+    }
+    return numbers.isEmpty() || kind.equals("VARCHAR") ? kind : kind + "(" + numbers + ")";
+  }
+
+  /** Whether the two mean one type. */
+  static boolean same(String one, String other) {
+    return normalise(one).equals(normalise(other));
+  }
+}

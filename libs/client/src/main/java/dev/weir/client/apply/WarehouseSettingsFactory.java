@@ -1,0 +1,119 @@
+package dev.weir.client.apply;
+
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.cluster.QueryLimits;
+import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.warehouse.Warehouse;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the settings that are stored in meta from a Warehouse and its ComputeClusters, for the
+ * operator and for standalone mode. Pure.
+ */
+public final class WarehouseSettingsFactory {
+  /** The default cluster's name while there is no ComputeCluster. */
+  private static final String FALLBACK_CLUSTER = "default";
+
+  /** The schema admits numbers of any size; larger values are clamped to these. */
+  private static final BigInteger MILLIS_MAX =
+      BigInteger.valueOf(Duration.ofDays(3_650).toMillis());
+
+  private static final BigDecimal BYTES_MAX = BigDecimal.valueOf(1L << 50);
+
+  private static final Pattern DURATION_TERM = Pattern.compile("([0-9]+)([hms])");
+  private static final Map<String, Long> UNIT_MILLIS =
+      Map.of("h", 3_600_000L, "m", 60_000L, "s", 1_000L);
+
+  private WarehouseSettingsFactory() {}
+
+  /**
+   * @param warehouse null in standalone mode if none was applied
+   */
+  public static WarehouseSettings of(
+      @Nullable Warehouse warehouse, Collection<ComputeCluster> clusters) {
+    WarehouseSettings.Builder settings =
+        WarehouseSettings.newBuilder().setDefaultCluster(defaultCluster(warehouse, clusters));
+    clusters.stream()
+        .filter(cluster -> cluster.getMetadata().getDeletionTimestamp() == null)
+        .map(WarehouseSettingsFactory::definition)
+        .sorted(Comparator.comparing(ClusterDefinition::getName))
+        .forEach(settings::addClusters);
+    if (warehouse != null) {
+      settings
+          .setResultCacheBytesMax(warehouse.getSpec().gateway().resultCacheBytesMax())
+          .setSessionLifetimeMillis(millis(warehouse.getSpec().auth().sessionLifetime()));
+    }
+    return settings.build();
+  }
+
+  /**
+   * The cluster of statements that name none: the cluster that the Warehouse names, or else the
+   * oldest, so that adding a cluster changes nothing.
+   */
+  private static String defaultCluster(
+      @Nullable Warehouse warehouse, Collection<ComputeCluster> clusters) {
+    ObjectRef named = warehouse == null ? null : warehouse.getSpec().defaultComputeClusterRef();
+    if (named != null) {
+      return named.name();
+    }
+    return clusters.stream()
+        .map(ComputeCluster::getMetadata)
+        .filter(metadata -> metadata.getDeletionTimestamp() == null)
+        .min(
+            Comparator.comparing(
+                    (ObjectMeta metadata) ->
+                        Objects.requireNonNullElse(metadata.getCreationTimestamp(), ""))
+                .thenComparing(ObjectMeta::getName))
+        .map(ObjectMeta::getName)
+        .orElse(FALLBACK_CLUSTER);
+  }
+
+  private static ClusterDefinition definition(ComputeCluster cluster) {
+    QueryLimits limits = cluster.getSpec().limits();
+    ClusterDefinition.Builder definition =
+        ClusterDefinition.newBuilder()
+            .setName(cluster.getMetadata().getName())
+            .setQueueMax(limits.queueMax())
+            .setConcurrentQueriesMax(limits.concurrentQueriesMax())
+            .setStatementTimeoutMillis(millis(limits.statementTimeout()));
+    if (limits.resultRowsMax() != null) {
+      definition.setResultRowsMax(limits.resultRowsMax());
+    }
+    if (limits.memory() != null) {
+      definition.setMemoryBytes(bytes(limits.memory()));
+    }
+    if (limits.spill() != null) {
+      definition.setSpillBytes(bytes(limits.spill()));
+    }
+    return definition.build();
+  }
+
+  private static long millis(String duration) {
+    return DURATION_TERM
+        .matcher(duration)
+        .results()
+        .map(
+            term ->
+                new BigInteger(term.group(1))
+                    .multiply(BigInteger.valueOf(UNIT_MILLIS.get(term.group(2)))))
+        .reduce(BigInteger.ZERO, BigInteger::add)
+        .min(MILLIS_MAX)
+        .longValueExact();
+  }
+
+  private static long bytes(String quantity) {
+    return Quantity.getAmountInBytes(new Quantity(quantity)).min(BYTES_MAX).longValue();
+  }
+}

@@ -1,0 +1,45 @@
+package dev.weir.config;
+
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Secrets and ConfigMaps of a pod, at the paths of {@link PodEnvironment}. Reads on every call.
+ */
+public final class Mounts {
+  private final Path root;
+
+  Mounts(Path root) {
+    this.root = root;
+  }
+
+  /** The location of a mounted folder. */
+  public Path folder(String path) {
+    return root.resolve(path.substring(1));
+  }
+
+  /** The location of a file; null if it does not exist. */
+  @Nullable Path find(String folder, String name) {
+    Path file = folder(folder).resolve(name);
+    return Files.exists(file) ? file : null;
+  }
+
+  /** The content of a file without surrounding white space; empty if it does not exist. */
+  public String read(String folder, String name) {
+    Path file = find(folder, name);
+    try {
+      return file == null ? "" : Files.readString(file).strip();
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          file + " cannot be read: " + e.getMessage(),
+          "Give the pod's user permission to read it.",
+          e);
+    }
+  }
+}

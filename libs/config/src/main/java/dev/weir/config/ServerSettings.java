@@ -1,0 +1,239 @@
+package dev.weir.config;
+
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.TlsFolder;
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.config.RedisConfig;
+import dev.weir.contracts.config.SearchConfig;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import io.smallrye.config.ConfigValidationException;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SysPropConfigSource;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The validated configuration of a server process: {@link ServerConfig} combined with the mounted
+ * secrets, in the types that the components take. Immutable.
+ */
+public final class ServerSettings {
+  static final String TOKEN_FILE = "token";
+
+  private static final int ENVIRONMENT_ORDINAL = 300;
+  private static final Pattern PROPERTY = Pattern.compile("weir\\.[a-z.-]*[a-z]");
+
+  /** The gateway and meta use the metadata DB only for their batch writers and SHOW USAGE. */
+  private static final int LOG_CONNECTIONS_MAX = 3;
+
+  private final ServerConfig config;
+  private final Role role;
+  private final Mounts mounts;
+
+  private ServerSettings(ServerConfig config) {
+    this.config = config;
+    this.role = Role.of(config.role());
+    this.mounts = new Mounts(config.root());
+  }
+
+  /** The settings in the system properties and the environment of this process. */
+  public static ServerSettings ofProcess() {
+    return load(
+        List.of(
+            new SysPropConfigSource(), new EnvConfigSource(System.getenv(), ENVIRONMENT_ORDINAL)));
+  }
+
+  /** The settings in these environment variables. */
+  public static ServerSettings of(Map<String, String> variables) {
+    return load(List.of(new EnvConfigSource(variables, ENVIRONMENT_ORDINAL)));
+  }
+
+  /**
+   * Reads and validates the settings. Values are taken literally, without the expansion of
+   * expressions: URLs may contain passwords.
+   *
+   * @throws WeirException INVALID_CONFIGURATION, naming every invalid or missing setting
+   */
+  public static ServerSettings load(Iterable<ConfigSource> sources) {
+    SmallRyeConfigBuilder builder =
+        new SmallRyeConfigBuilder().withMapping(ServerConfig.class).withValidateUnknown(false);
+    sources.forEach(builder::withSources);
+    ServerSettings settings;
+    try {
+      settings = new ServerSettings(builder.build().getConfigMapping(ServerConfig.class));
+    } catch (ConfigValidationException e) {
+      throw invalid(
+          IntStream.range(0, e.getProblemCount())
+              .mapToObj(i -> describe(e.getProblem(i).getMessage()))
+              .toList());
+    }
+    List<String> problems = SettingsValidator.findProblems(settings);
+    if (!problems.isEmpty()) {
+      throw invalid(problems);
+    }
+    return settings;
+  }
+
+  /** The library names the property; users have set the variable. */
+  private static String describe(String problem) {
+    Matcher property = PROPERTY.matcher(problem);
+    return property.find()
+        ? property.group().replaceAll("[.-]", "_").toUpperCase(Locale.ROOT)
+            + " has an invalid value: "
+            + problem.replaceFirst("(?s).*(SRCFG\\d+: |converted )", "")
+        : problem;
+  }
+
+  private static WeirException invalid(List<String> problems) {
+    return new WeirException(
+        ErrorCode.INVALID_CONFIGURATION,
+        "The configuration is invalid: " + String.join("; ", problems),
+        "Correct these variables and files. In a cluster, the operator sets them from the Warehouse.");
+  }
+
+  public ServerConfig config() {
+    return config;
+  }
+
+  public Role role() {
+    return role;
+  }
+
+  public Mounts mounts() {
+    return mounts;
+  }
+
+  /** The data folder. */
+  public Path data() {
+    return config
+        .data()
+        .orElseThrow(() -> invalid(List.of(PodEnvironment.DATA + " is not set")))
+        .toAbsolutePath();
+  }
+
+  /** The folder of the secrets that resources name. */
+  public Path secrets() {
+    return config.secrets().orElseGet(() -> data().resolve("secrets")).toAbsolutePath();
+  }
+
+  /** The URL of the web app as browsers reach it. */
+  public String publicUrl(int httpPort) {
+    return config.publicUrl().orElse("http://127.0.0.1:" + httpPort);
+  }
+
+  /** The token of the first administrator, in a pod. */
+  public String adminToken() {
+    return mounts.read(PodEnvironment.ADMIN_FOLDER, TOKEN_FILE);
+  }
+
+  /** The secret with which the components of a warehouse authenticate to one another. */
+  public String componentSecret() {
+    return mounts.read(PodEnvironment.PARTS_FOLDER, TOKEN_FILE);
+  }
+
+  /** The folder with this component's certificate; null without TLS. */
+  public @Nullable Path tlsFolder() {
+    return config.tls().isPresent() ? mounts.folder(PodEnvironment.TLS_FOLDER) : null;
+  }
+
+  /** TLS between components; null: plaintext. */
+  public @Nullable PartTls tls() {
+    Path folder = tlsFolder();
+    return folder == null ? null : new PartTls(TlsFolder.open(folder));
+  }
+
+  /** This member of the meta group, with the given id. */
+  public MetaConfig.Peer member(String id) {
+    String address = config.meta().member().orElseThrow();
+    int colon = address.lastIndexOf(':');
+    return new MetaConfig.Peer(
+        id, address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+  }
+
+  /** The bucket of the tables; empty in standalone mode if they are in the data folder. */
+  public Optional<StorageConfig.S3> bucket() {
+    ServerConfig.Storage storage = config.storage();
+    String credentials =
+        role == Role.ALL ? "env:AWS" : "file:" + mounts.folder(PodEnvironment.STORAGE_FOLDER);
+    return storage
+        .bucket()
+        .map(
+            bucket ->
+                StorageConfig.S3.of(
+                    storage.endpoint().orElse(""),
+                    storage.region().orElse("us-east-1"),
+                    bucket,
+                    storage.prefix().orElse(""),
+                    !storage.pathStyle().orElse("").equals("false"),
+                    credentials));
+  }
+
+  /** The metadata DB of a pod; empty if none is configured. */
+  public Optional<DatabaseConfig> database() {
+    return config
+        .database()
+        .url()
+        .map(
+            url ->
+                new DatabaseConfig(
+                    url,
+                    mounts.read(PodEnvironment.DATABASE_FOLDER, "username"),
+                    mounts.read(PodEnvironment.DATABASE_FOLDER, "password"),
+                    mounts.find(PodEnvironment.DATABASE_CA_FOLDER, PodEnvironment.DATABASE_CA_FILE),
+                    role.hasJobs() ? DatabaseConfig.CONNECTIONS_MAX_DEFAULT : LOG_CONNECTIONS_MAX));
+  }
+
+  /** The Redis of jobs, locks and messages; null: the metadata DB carries them. */
+  public @Nullable RedisConfig redis() {
+    String folder = PodEnvironment.REDIS_FOLDER;
+    return config
+        .redis()
+        .url()
+        .filter(url -> !url.isBlank())
+        .map(
+            url ->
+                RedisConfig.parse(url)
+                    .with(
+                        mounts.read(folder, "username"),
+                        mounts.read(folder, "password"),
+                        mounts.find(folder, "ca.crt"),
+                        config.redis().prefix().orElse("")))
+        .orElse(null);
+  }
+
+  /** The OpenSearch of all web servers; null: each has its own index. */
+  public @Nullable SearchConfig search() {
+    String folder = PodEnvironment.SEARCH_FOLDER;
+    return config
+        .search()
+        .url()
+        .filter(url -> !url.isBlank())
+        .map(
+            url ->
+                SearchConfig.parse(url)
+                    .with(
+                        mounts.read(folder, "username"),
+                        mounts.read(folder, "password"),
+                        mounts.find(folder, "ca.crt"),
+                        config.search().prefix().orElse("")))
+        .orElse(null);
+  }
+
+  /** The settings of the SQL engine and the gateway. */
+  public EngineConfig engine() {
+    return EngineSettings.of(this);
+  }
+}

@@ -1,0 +1,156 @@
+package dev.weir.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServerSettingsTest {
+  private static final String SECRET = "0123456789abcdef0123456789abcdef";
+
+  @TempDir Path root;
+  private final Map<String, String> variables = new HashMap<>();
+
+  @BeforeEach
+  void configureAMetaPod() throws IOException {
+    mount(PodEnvironment.ADMIN_FOLDER, "token", "weir_" + SECRET + "\n");
+    mount(PodEnvironment.PARTS_FOLDER, "token", SECRET);
+    variables.putAll(
+        Map.of(
+            PodEnvironment.ROLE, "meta",
+            PodEnvironment.ROOT, root.toString(),
+            PodEnvironment.DATA, root.resolve("data").toString(),
+            PodEnvironment.POD, "w-meta-0",
+            PodEnvironment.META_MEMBER, "w-meta-0.w-meta-members.data.svc:7430",
+            PodEnvironment.STORAGE_ENDPOINT, "http://minio:9000",
+            PodEnvironment.STORAGE_BUCKET, "tables"));
+  }
+
+  @Test
+  void shouldReadWhatTheOperatorSets() throws IOException {
+    mount(PodEnvironment.DATABASE_CA_FOLDER, PodEnvironment.DATABASE_CA_FILE, "a certificate");
+    variables.put(PodEnvironment.DATABASE_URL, "jdbc:postgresql://db/weir");
+    variables.put(PodEnvironment.STORAGE_PREFIX, "");
+    variables.put(PodEnvironment.STORAGE_PATH_STYLE, "false");
+    variables.put(PodEnvironment.CACHE_STRATEGY, "LOAD_ALL");
+
+    ServerSettings settings = ServerSettings.of(variables);
+
+    assertThat(settings.member("a"))
+        .isEqualTo(new MetaConfig.Peer("a", "w-meta-0.w-meta-members.data.svc", 7430));
+    assertThat(settings.adminToken()).isEqualTo("weir_" + SECRET);
+    assertThat(settings.tls()).isNull();
+    assertThat(settings.config().cache().strategy()).contains(CacheStrategy.LOAD_ALL);
+    assertThat(settings.database().orElseThrow().authorities()).hasContent("a certificate");
+    assertThat(settings.bucket())
+        .contains(
+            StorageConfig.S3.of(
+                "http://minio:9000",
+                "us-east-1",
+                "tables",
+                "",
+                false,
+                "file:" + root.resolve("etc/weir/storage")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"all", "meta"})
+  void shouldApplyEngineSettingsInStandaloneModeAndInPods(String role) {
+    variables.putAll(
+        Map.of(
+            PodEnvironment.ROLE,
+            role,
+            PodEnvironment.SQL_MEMORY,
+            "1000",
+            PodEnvironment.QUERIES_RUNNING_MAX,
+            "3",
+            PodEnvironment.QUERIES_QUEUED_MAX,
+            "5",
+            PodEnvironment.STATEMENT_TIMEOUT,
+            "90s",
+            PodEnvironment.CACHE_BYTES,
+            "100",
+            "WEIR_HOT_BYTES",
+            "7"));
+
+    EngineConfig engine = ServerSettings.of(variables).engine();
+
+    assertThat(engine.sqlEngine().memoryBytesMax()).isEqualTo(1000);
+    assertThat(engine.admission()).isEqualTo(new EngineConfig.Admission(3, 5, 90_000));
+    assertThat(engine.caches().fileBytesMax()).isEqualTo(60);
+    assertThat(engine.caches().hotBytesMax()).isEqualTo(7);
+  }
+
+  @Test
+  void shouldTakeAPasswordLiterally() {
+    variables.put(PodEnvironment.DATABASE_URL, "jdbc:postgresql://db/weir?password=a$$b${c}\\,d");
+
+    assertThat(ServerSettings.of(variables).database().orElseThrow().url())
+        .endsWith("a$$b${c}\\,d");
+  }
+
+  /** Neither a missing certificate nor an unknown word falls back to plaintext. */
+  @Test
+  void shouldNotStartWithIncompleteTls() {
+    variables.put(PodEnvironment.TLS, PodEnvironment.TLS_REQUIRED);
+    assertInvalid("there is no certificate in " + root.resolve("etc/weir/tls"));
+
+    variables.put(PodEnvironment.TLS, "on");
+    assertInvalid("WEIR_TLS is not 'required': on");
+  }
+
+  @Test
+  void shouldNameEveryMissingSettingAtOnce() throws IOException {
+    Files.delete(root.resolve("etc/weir/admin/token"));
+    variables.keySet().removeAll(List.of(PodEnvironment.DATA, PodEnvironment.STORAGE_BUCKET));
+    variables.put(PodEnvironment.META_MEMBER, "here");
+    variables.put(PodEnvironment.STORAGE_PATH_STYLE, "no");
+
+    assertInvalid(
+        "WEIR_DATA is not set",
+        "WEIR_STORAGE_BUCKET is not set",
+        "WEIR_META_MEMBER is not HOST:PORT: here",
+        "WEIR_STORAGE_PATH_STYLE is not true or false: no",
+        "no token in /etc/weir/admin/token");
+  }
+
+  @Test
+  void shouldNameEveryVariableWithAValueOfTheWrongType() {
+    variables.put(PodEnvironment.SQL_MEMORY, "much");
+    variables.put(PodEnvironment.CACHE_STRATEGY, "EAGER");
+
+    assertInvalid(
+        "WEIR_SQL_MEMORY has an invalid value", "much", "WEIR_CACHE_STRATEGY has an invalid value");
+  }
+
+  private void assertInvalid(String... problems) {
+    assertThatThrownBy(() -> ServerSettings.of(variables))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_CONFIGURATION))
+        .hasMessageContainingAll(problems)
+        .hasMessageNotContaining("SRCFG");
+  }
+
+  private void mount(String folder, String name, String text) throws IOException {
+    Files.writeString(
+        Files.createDirectories(root.resolve(folder.substring(1))).resolve(name), text);
+  }
+}

@@ -1,0 +1,46 @@
+package dev.weir.content.dashboard;
+
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Days that move with the calendar, in a date filter: {@code today}, {@code today-6d}, {@code
+ * month} (its first day), {@code month-1m}, {@code year}. The web app reads them alike. Pure
+ * functions.
+ */
+final class RelativeDay {
+  private static final Pattern TEXT =
+      Pattern.compile("(today|week|month|year)(?:([+-]\\d{1,4})([dwmy]))?");
+
+  private RelativeDay() {}
+
+  /** The day that {@code text} means; empty when it is not relative. */
+  static Optional<LocalDate> parse(String text, LocalDate today) {
+    Matcher parts = TEXT.matcher(text);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    LocalDate from =
+        switch (parts.group(1)) {
+          case "week" -> today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+          case "month" -> today.withDayOfMonth(1);
+          case "year" -> today.withDayOfYear(1);
+          default -> today;
+        };
+    if (parts.group(2) == null) {
+      return Optional.of(from);
+    }
+    int steps = Integer.parseInt(parts.group(2));
+    return Optional.of(
+        switch (parts.group(3)) {
+          case "w" -> from.plusWeeks(steps);
+          case "m" -> from.plusMonths(steps);
+          case "y" -> from.plusYears(steps);
+          default -> from.plusDays(steps);
+        });
+  }
+}

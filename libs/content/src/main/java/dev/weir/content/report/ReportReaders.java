@@ -1,0 +1,33 @@
+package dev.weir.content.report;
+
+import dev.weir.content.ContentCache;
+import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardReports;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.notebook.NotebookReports;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.StoredContent;
+import dev.weir.report.rows.ReportReader;
+import java.time.InstantSource;
+
+/** Creates the {@link ReportReader} of a worker, which runs without the web component. */
+public final class ReportReaders {
+  private ReportReaders() {}
+
+  /** Returns a reader that checks the stored version of a dashboard or notebook on every run. */
+  public static ReportReader create(QueryGateway gateway, MetadataDatabase database) {
+    ContentRepository repository = new ContentRepository(database);
+    InstantSource clock = InstantSource.system();
+    ContentCache<LoadedDashboard> dashboards =
+        new ContentCache<>(repository, ContentKind.DASHBOARD, LoadedDashboard::parse, clock, 0);
+    ContentCache<StoredContent> notebooks =
+        new ContentCache<>(repository, ContentKind.NOTEBOOK, stored -> stored, clock, 0);
+    return new ReportReader(
+        gateway,
+        new DashboardReports(new DashboardLibrary(dashboards)),
+        new NotebookReports(gateway, notebooks));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.weir.content.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RelativeDayTest {
+  private static final LocalDate TODAY = LocalDate.of(2025, 3, 31);
+
+  // As in days.ts of the web app, which reads the same words.
+  @ParameterizedTest
+  @CsvSource({
+    "today, 2025-03-31",
+    "today-6d, 2025-03-25",
+    "today-1m, 2025-02-28",
+    "week, 2025-03-31",
+    "week-1w, 2025-03-24",
+    "month-1m, 2025-02-01",
+    "month-1d, 2025-02-28",
+    "year+1y, 2026-01-01"
+  })
+  void shouldMoveWithTheCalendar(String text, LocalDate day) {
+    assertThat(RelativeDay.parse(text, TODAY)).contains(day);
+  }
+
+  @Test
+  void shouldLeaveOtherTextsAlone() {
+    assertThat(RelativeDay.parse("2025-03-31", TODAY)).isEmpty();
+    assertThat(RelativeDay.parse("today-6", TODAY)).isEmpty();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.weir.contracts.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.script.SqlScript.Statement;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SqlScriptTest {
+
+  @Test
+  void shouldSplitAtSemicolonsAndLeaveOutCommentsBetween() {
+    String script =
+        """
+        -- first; of all
+        CREATE TABLE a (n INT);;
+        /* then; /* deeper; */ */ SELECT n -- the number;
+          FROM a;
+        SELECT 2 -- last
+        """;
+
+    assertThat(SqlScript.split(script))
+        .containsExactly(
+            new Statement("CREATE TABLE a (n INT)", script.indexOf("CREATE")),
+            new Statement("SELECT n -- the number;\n  FROM a", script.indexOf("SELECT n")),
+            new Statement("SELECT 2", script.indexOf("SELECT 2")));
+  }
+
+  /** The console's tests read the same file, so that it splits scripts as the CLI does. */
+  static String[] singleStatements() throws IOException {
+    Path file = Path.of("../web/ui/src/features/console/singleStatements.json");
+    return new ObjectMapper().readValue(file.toFile(), String[].class);
+  }
+
+  @ParameterizedTest
+  @MethodSource("singleStatements")
+  void shouldKeepSemicolonsThatAreText(String statement) {
+    assertThat(SqlScript.split(statement + ";" + statement))
+        .extracting(Statement::sql)
+        .containsExactly(statement, statement);
+  }
+
+  @Test
+  void shouldFindNothingInComments() {
+    assertThat(SqlScript.split("-- nothing\n ; /* here */")).isEmpty();
+  }
+
+  @Test
+  void shouldSayWhereATextIsNotClosed() {
+    assertThatThrownBy(() -> SqlScript.split("SELECT 1;\nSELECT 'a;\n"))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> assertThat(e.position()).isEqualTo(new SourcePosition(2, 8, 1)));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.weir.datadir;
+
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.config.ObjectStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/**
+ * Where the laptop's process has its tables: in its data folder, or in the bucket that its
+ * environment names by the variables of a pod, with the credentials of {@code AWS_ACCESS_KEY_ID}
+ * and {@code AWS_SECRET_ACCESS_KEY}. A data folder stays with the one that it began with, because
+ * its catalog names files there.
+ */
+public final class LocalStore {
+  private static final String FOLDER = "the data folder itself";
+
+  private LocalStore() {}
+
+  /**
+   * Opens it; the caller closes it.
+   *
+   * @throws WeirException INVALID_CONFIGURATION, UNAVAILABLE
+   */
+  public static ObjectStore open(DataFolder folder, Optional<StorageConfig.S3> bucket)
+      throws IOException {
+
+    if (bucket.isEmpty()) {
+      requireSame(folder, FOLDER);
+      return ObjectStores.open(StorageConfig.folder(folder.objects().toString()));
+    }
+    StorageConfig.S3 config = bucket.get();
+    String name = "s3://" + config.bucket() + "/" + config.prefix();
+    requireSame(folder, name);
+    ObjectStore store = ObjectStores.open(StorageConfig.s3(config));
+    DataFolder.writeAtomically(folder.bucketFile(), name + "\n", "rw-r--r--");
+    return store;
+  }
+
+  private static void requireSame(DataFolder folder, String wanted) throws IOException {
+    String known = wanted;
+    if (Files.exists(folder.bucketFile())) {
+      known = Files.readString(folder.bucketFile()).strip();
+    } else if (Files.exists(folder.meta())) {
+      known = FOLDER;
+    }
+    if (!known.equals(wanted)) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "the tables of "
+              + folder.root()
+              + " are in "
+              + known
+              + ", and the environment asks for "
+              + wanted,
+          "Set "
+              + PodEnvironment.STORAGE_BUCKET
+              + " and its like as they were at the first start, or give another folder with"
+              + " --data.");
+    }
+  }
+}

@@ -1,0 +1,260 @@
+package dev.weir.datadir.backup;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PutCondition;
+import dev.weir.storage.config.ObjectStores;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where backups are kept: a folder or a bucket. {@code files/} has the bytes, those that did not
+ * change once for all backups; {@code backups/} has a list of files for each backup, written last,
+ * whose name ends with the start of its own hash. For one process at a time, see {@link PlaceLock}.
+ */
+public final class BackupPlace implements AutoCloseable {
+  static final String FILES = "files/";
+
+  private static final String BACKUPS = "backups/";
+  private static final String UNFINISHED = "unfinished.json";
+  private static final int PAGE = 1_000;
+  private static final int HASH_DIGITS = 16;
+  private static final Pattern LIST = Pattern.compile("backups/([^/]+)\\.([0-9a-f]{16})\\.json");
+  private static final Pattern BUCKET = Pattern.compile("s3://([^/]+)/?(.*?)/*");
+
+  private final ObjectMapper json = JsonMappers.STRICT;
+  private final ObjectStore store;
+
+  BackupPlace(ObjectStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Opens a place.
+   *
+   * @param name a folder, or {@code s3://BUCKET/PREFIX}
+   * @param environment with the variables that the AWS command line reads, for a bucket
+   * @param create whether a folder is made when it is not there
+   * @throws WeirException INVALID_CONFIGURATION, RESOURCE_NOT_FOUND, UNAVAILABLE
+   */
+  public static BackupPlace open(String name, Map<String, String> environment, boolean create) {
+    Matcher bucket = BUCKET.matcher(name);
+    if (bucket.matches()) {
+      return new BackupPlace(
+          ObjectStores.open(
+              StorageConfig.s3(bucketOf(bucket.group(1), bucket.group(2), environment))));
+    }
+    Path folder = Path.of(name).toAbsolutePath().normalize();
+    if (!create && !Files.isDirectory(folder)) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "There is no folder " + folder + ".",
+          "Name the place that ./weir backup was given.");
+    }
+    return new BackupPlace(ObjectStores.open(StorageConfig.folder(folder.toString())));
+  }
+
+  private static StorageConfig.S3 bucketOf(
+      String bucket, String prefix, Map<String, String> environment) {
+    String region =
+        environment.getOrDefault(
+            "AWS_REGION", environment.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
+    String endpoint =
+        environment.getOrDefault(
+            "AWS_ENDPOINT_URL_S3",
+            environment.getOrDefault(
+                "AWS_ENDPOINT_URL", "https://s3." + region + ".amazonaws.com"));
+    return StorageConfig.S3.of(endpoint, region, bucket, prefix, true, "env:AWS");
+  }
+
+  ObjectStore store() {
+    return store;
+  }
+
+  /** The ids of all complete backups, the oldest first. */
+  public List<String> ids() throws IOException {
+    return List.copyOf(lists().keySet());
+  }
+
+  private TreeMap<String, ObjectInfo> lists() throws IOException {
+    TreeMap<String, ObjectInfo> lists = new TreeMap<>();
+    each(
+        BACKUPS,
+        object -> {
+          Matcher list = LIST.matcher(object.key());
+          if (list.matches()) {
+            lists.put(list.group(1), object);
+          }
+        });
+    return lists;
+  }
+
+  /**
+   * The backup of that id.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, CORRUPT_DATA_FILE
+   */
+  public Backup read(String id) throws IOException {
+    ObjectInfo list = lists().get(id);
+    if (list == null) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "There is no complete backup '" + id + "' in " + store + ".",
+          "./weir backup --list names those that there are.");
+    }
+    byte[] content = bytes(list.key());
+    if (!list.key().endsWith("." + hash(content) + ".json")) {
+      throw new WeirException(
+          ErrorCode.CORRUPT_DATA_FILE,
+          "The list of files of backup " + id + " is damaged.",
+          "Use another backup; ./weir backup --list names them.");
+    }
+    Backup backup = json.readValue(content, Backup.class);
+    if (backup.format() > Backup.FORMAT) {
+      throw new WeirException(
+          ErrorCode.DATA_FOLDER_UNUSABLE,
+          "Backup " + id + " was made by a newer Weir.",
+          "Use that version, or a later one.");
+    }
+    return backup;
+  }
+
+  /** The newest backup; empty when there is none. */
+  public Optional<Backup> newest() throws IOException {
+    List<String> ids = ids();
+    return ids.isEmpty() ? Optional.empty() : Optional.of(read(ids.getLast()));
+  }
+
+  /** Makes a backup complete. */
+  void save(Backup backup) throws IOException {
+    byte[] content = json.writeValueAsBytes(backup);
+    store.put(
+        BACKUPS + backup.id() + "." + hash(content) + ".json", content, PutCondition.IF_ABSENT);
+    store.delete(List.of(UNFINISHED));
+  }
+
+  /** Remembers what a backup that may be cut off has copied. */
+  void saveUnfinished(Collection<Backup.File> files) throws IOException {
+    Backup backup = new Backup(Backup.FORMAT, "", List.copyOf(files));
+    store.put(UNFINISHED, json.writeValueAsBytes(backup), PutCondition.NONE);
+  }
+
+  /** What the newest backup, and one that was cut off after it, have: by their keys. */
+  Map<String, Backup.File> known() throws IOException {
+    Map<String, Backup.File> known = new HashMap<>();
+    newest().ifPresent(backup -> backup.files().forEach(file -> known.put(file.key(), file)));
+    if (store.head(UNFINISHED).isPresent()) {
+      json.readValue(bytes(UNFINISHED), Backup.class)
+          .files()
+          .forEach(file -> known.put(file.key(), file));
+    }
+    // What somebody has deleted is copied again.
+    Map<String, Long> sizes = new HashMap<>();
+    each(FILES, object -> sizes.put(object.key(), object.size()));
+    known.values().removeIf(file -> !Long.valueOf(file.size()).equals(sizes.get(file.key())));
+    return known;
+  }
+
+  /**
+   * Removes backups, and the files that no other has.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND; nothing is removed
+   */
+  public void delete(Collection<String> ids) throws IOException {
+    Map<String, ObjectInfo> lists = lists();
+    for (String id : ids) {
+      if (!lists.containsKey(id)) {
+        Backup unused = read(id); // says so
+      }
+    }
+    // Read first: a list that is damaged must not cost the files that it names.
+    Set<String> kept = new HashSet<>();
+    for (String id : lists.keySet()) {
+      if (!ids.contains(id)) {
+        read(id).files().forEach(file -> kept.add(file.key()));
+      }
+    }
+    store.delete(ids.stream().map(id -> lists.get(id).key()).toList());
+    List<String> garbage = new ArrayList<>();
+    each(
+        FILES,
+        object -> {
+          if (!kept.contains(object.key())) {
+            garbage.add(object.key());
+          }
+        });
+    store.delete(garbage);
+  }
+
+  /**
+   * Paths of files that are missing or damaged, found out by reading all of them.
+   *
+   * @param whole keys that need not be read again; those that are found to be whole are added
+   */
+  public List<String> check(Backup backup, Set<String> whole) throws IOException {
+    List<String> damaged = new ArrayList<>();
+    for (Backup.File file : backup.files()) {
+      if (whole.contains(file.key())) {
+        continue;
+      }
+      try (InputStream in = store.open(file.key(), 0)) {
+        CheckedCopy.copy(in, OutputStream.nullOutputStream(), file);
+        whole.add(file.key());
+      } catch (WeirException | NoSuchFileException failure) {
+        damaged.add(file.path());
+      }
+    }
+    return damaged;
+  }
+
+  private void each(String prefix, Consumer<ObjectInfo> consumer) throws IOException {
+    String last = "";
+    List<ObjectInfo> page;
+    do {
+      page = store.list(prefix, last, PAGE);
+      page.forEach(consumer);
+      last = page.isEmpty() ? last : page.getLast().key();
+    } while (page.size() == PAGE);
+  }
+
+  private byte[] bytes(String key) throws IOException {
+    try (InputStream in = store.open(key, 0)) {
+      return in.readAllBytes();
+    }
+  }
+
+  private static String hash(byte[] content) {
+    return CheckedCopy.sha256(content).substring(0, HASH_DIGITS);
+  }
+
+  @Override
+  public String toString() {
+    return store.toString();
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

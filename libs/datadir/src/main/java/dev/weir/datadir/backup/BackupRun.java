@@ -1,0 +1,222 @@
+package dev.weir.datadir.backup;
+
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.datadir.backup.BackupSource.NamedFile;
+import dev.weir.datadir.backup.CheckedCopy.Copied;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PutCondition;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * Makes one backup while its source is written to. Files of tables never change, so each is copied
+ * once, for this backup and all later ones. One that is gone when its turn comes was removed since
+ * the list was made: then a newer list is taken, with most of its files copied already. Used once.
+ */
+public final class BackupRun {
+  /** Directly under the data folder, tables are in {@code objects}; see {@code DataFolder}. */
+  static final String OBJECTS = "objects/";
+
+  private static final DateTimeFormatter ID =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+  private static final int POINTS_MAX = 10;
+  private static final int COPIES_AT_ONCE = 4;
+  private static final long BYTES_BETWEEN_NOTES = 1L << 30;
+
+  private final ObjectMapper json = JsonMappers.STRICT;
+  private final BackupSource source;
+  private final BackupPlace place;
+  private final BiConsumer<Long, Long> progress;
+  private final Map<String, Backup.File> known = new ConcurrentHashMap<>();
+  private final AtomicLong filesCopied = new AtomicLong();
+  private final AtomicLong bytesCopied = new AtomicLong();
+  private final AtomicLong bytesNoted = new AtomicLong();
+  private List<String> incomplete = List.of();
+
+  /**
+   * @param progress is told how many files and bytes have been copied
+   */
+  public BackupRun(BackupSource source, BackupPlace place, BiConsumer<Long, Long> progress) {
+    this.source = source;
+    this.place = place;
+    this.progress = progress;
+  }
+
+  /**
+   * What was made.
+   *
+   * @param filesCopied that no earlier backup had
+   * @param missing files that tables name and the store does not have: these tables were damaged
+   *     before
+   * @param incomplete locations of the tables whose files elsewhere were not copied
+   */
+  public record Made(
+      Backup backup,
+      long filesCopied,
+      long bytesCopied,
+      Set<String> missing,
+      List<String> incomplete) {}
+
+  /**
+   * Makes the backup. When it fails, the next one goes on with what was copied.
+   *
+   * @throws WeirException UNAVAILABLE, DISK_FULL and what the source says
+   */
+  public Made run() throws IOException, InterruptedException {
+    known.putAll(place.known());
+    try {
+      Set<String> missing = Set.of();
+      for (int points = 1; ; points++) {
+        String id = newId();
+        List<Backup.File> files = new ArrayList<>();
+        List<NamedFile> tables = copyPoint(id, files);
+        Set<String> gone = copyTables(tables, files);
+        // What is missing from two lists in a row was not removed in between.
+        if (gone.equals(missing)) {
+          Backup backup = new Backup(Backup.FORMAT, id, files);
+          place.save(backup);
+          return new Made(backup, filesCopied.get(), bytesCopied.get(), gone, incomplete);
+        }
+        if (points == POINTS_MAX) {
+          throw new WeirException(
+              ErrorCode.UNAVAILABLE,
+              "Tables are rewritten faster than their files can be copied.",
+              "Try again: the next backup goes on with what this one has copied.");
+        }
+        missing = gone;
+      }
+    } catch (IOException | RuntimeException | InterruptedException failure) {
+      try {
+        place.saveUnfinished(known.values());
+      } catch (IOException away) {
+        failure.addSuppressed(away);
+      }
+      throw failure;
+    }
+  }
+
+  private String newId() throws IOException {
+    Instant now = Instant.now();
+    while (place.ids().contains(ID.format(now))) {
+      now = now.plusSeconds(1);
+    }
+    return ID.format(now);
+  }
+
+  private List<NamedFile> copyPoint(String id, List<Backup.File> files) throws IOException {
+    List<NamedFile> tables = List.of();
+    incomplete = List.of();
+    try (ZipInputStream point = new ZipInputStream(source.point())) {
+      for (ZipEntry entry = point.getNextEntry(); entry != null; entry = point.getNextEntry()) {
+        if (entry.getName().equals(BackupSource.TABLES)) {
+          try (MappingIterator<NamedFile> lines =
+              json.readerFor(NamedFile.class)
+                  .without(com.fasterxml.jackson.core.JsonParser.Feature.AUTO_CLOSE_SOURCE)
+                  .readValues(point)) {
+            tables = lines.readAll();
+          }
+        } else if (entry.getName().equals(BackupSource.INCOMPLETE)) {
+          incomplete = List.of(json.readValue(point.readAllBytes(), String[].class));
+        } else {
+          String key = BackupPlace.FILES + entry.getName() + "/" + id;
+          files.add(copy(entry.getName(), key, System.currentTimeMillis(), point));
+        }
+      }
+    }
+    return tables;
+  }
+
+  /** The files that are not there. */
+  private Set<String> copyTables(List<NamedFile> tables, List<Backup.File> files)
+      throws IOException, InterruptedException {
+    Set<String> gone = new TreeSet<>();
+    try (ExecutorService threads = Executors.newFixedThreadPool(COPIES_AT_ONCE)) {
+      List<Future<Backup.File>> copies = new ArrayList<>();
+      tables.forEach(table -> copies.add(threads.submit(() -> copyTable(table))));
+      try {
+        for (int i = 0; i < copies.size(); i++) {
+          try {
+            files.add(copies.get(i).get());
+          } catch (ExecutionException failure) {
+            if (!(failure.getCause() instanceof NoSuchFileException)) {
+              throw failure;
+            }
+            gone.add(tables.get(i).key());
+          }
+        }
+      } catch (ExecutionException failure) {
+        threads.shutdownNow();
+        throw StorageFailures.toWeirException("copying a file", failure.getCause());
+      }
+    }
+    return gone;
+  }
+
+  private Backup.File copyTable(NamedFile table) throws IOException {
+    String path = OBJECTS + table.key();
+    String version =
+        Long.toHexString(table.size()) + "-" + Long.toHexString(table.modifiedEpochMillis());
+    String key = BackupPlace.FILES + path + "/" + version;
+    Backup.File before = known.get(key);
+    if (before != null) {
+      return before;
+    }
+    try (InputStream in = source.open(table.key())) {
+      Backup.File copied = copy(path, key, table.modifiedEpochMillis(), in);
+      if (copied.size() != table.size()) {
+        throw new IOException(table.key() + " was cut off on its way");
+      }
+      known.put(key, copied);
+      noteSometimes();
+      return copied;
+    }
+  }
+
+  private Backup.File copy(String path, String key, long modified, InputStream in)
+      throws IOException {
+    try (ObjectStore.Upload upload = place.store().create(key, PutCondition.NONE)) {
+      Copied copied;
+      try {
+        copied = CheckedCopy.copy(in, upload);
+      } catch (IOException | RuntimeException failure) {
+        upload.abort();
+        throw failure;
+      }
+      upload.close();
+      progress.accept(filesCopied.incrementAndGet(), bytesCopied.addAndGet(copied.size()));
+      return new Backup.File(path, key, copied.size(), modified, copied.sha256());
+    }
+  }
+
+  /** So that also after a power cut the next backup has little to copy again. */
+  private void noteSometimes() throws IOException {
+    long noted = bytesNoted.get();
+    long copied = bytesCopied.get();
+    if (copied - noted > BYTES_BETWEEN_NOTES && bytesNoted.compareAndSet(noted, copied)) {
+      place.saveUnfinished(known.values());
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package dev.weir.report.image;
+
+import com.dokar.quickjs.QuickJs;
+import com.dokar.quickjs.QuickJsException;
+import com.dokar.quickjs.QuickJs_jniKt;
+import com.dokar.quickjs.binding.FunctionBinding;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import kotlin.coroutines.Continuation;
+import kotlin.coroutines.EmptyCoroutineContext;
+import kotlin.jvm.internal.Reflection;
+import kotlinx.coroutines.BuildersKt;
+import kotlinx.coroutines.Dispatchers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The chart code of the web app in this process, run by QuickJS. It sees the JSON that it is given
+ * and the widths of texts, and nothing else: no files, no network, no classes. For one thread, that
+ * which has loaded it.
+ */
+final class ChartScript {
+  private static final String SCRIPT = "pictures.js";
+
+  /** Of charts as they are; one that needs more is in a loop. */
+  private static final long MEMORY_BYTES_MAX = 512L << 20;
+
+  /**
+   * Half of a Java thread's default stack, which QuickJS shares. With its own default limit, deep
+   * recursion on nested Markdown crashes the process instead of throwing in the script.
+   */
+  private static final long STACK_BYTES_MAX = 512L << 10;
+
+  /**
+   * Strings cross the JNI boundary as ASCII-only JSON in both directions. The binding mixes up
+   * UTF-8 and JNI's modified UTF-8, which corrupts NUL and every character beyond U+FFFF.
+   */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+  private static final String BRIDGE =
+      """
+      globalThis.weirAscii = (json) =>
+        json.replace(/[^ -~]/g, (c) => '\\\\u' + c.charCodeAt(0).toString(16).padStart(4, '0'));
+      globalThis.weirMeasure = (text, size, bold) =>
+        weirWidth(weirAscii(JSON.stringify(String(text))), size, bold);
+      """;
+
+  private final QuickJs engine;
+
+  private ChartScript(QuickJs engine) {
+    this.engine = engine;
+  }
+
+  /**
+   * Reads the script.
+   *
+   * @throws QuickJsException the script is broken
+   */
+  static ChartScript load(Fonts fonts) throws QuickJsException {
+    QuickJs engine = QuickJs.Companion.create(Dispatchers.getUnconfined());
+    engine.setMemoryLimit(MEMORY_BYTES_MAX);
+    engine.setMaxStackSize(STACK_BYTES_MAX);
+    FunctionBinding<Double> measure =
+        given ->
+            fonts.width(
+                Characters.printable(decode((String) given[0])),
+                ((Number) given[1]).doubleValue(),
+                (boolean) given[2]);
+    engine.defineBinding("weirWidth", measure);
+    ChartScript script = new ChartScript(engine);
+    String unused = script.evaluate(BRIDGE + script() + "\n;''");
+    return script;
+  }
+
+  /** Pages as JSON, for a drawing as JSON. */
+  String pages(String drawing) {
+    try {
+      return evaluate("weirAscii(weirPages(" + JSON.writeValueAsString(drawing) + "))");
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private static String decode(String json) {
+    try {
+      return JSON.readValue(json, String.class);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private String evaluate(String code) {
+    try {
+      return (String)
+          BuildersKt.runBlocking(
+              EmptyCoroutineContext.INSTANCE, (scope, rest) -> start(code, rest));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the drawing was interrupted", e);
+    }
+  }
+
+  private @Nullable Object start(String code, Continuation<? super String> rest) {
+    try {
+      return QuickJs_jniKt.evaluate(
+          engine, code, Reflection.typeOf(String.class), SCRIPT, false, rest);
+    } catch (QuickJsException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String script() {
+    try (InputStream in = Fonts.resource(SCRIPT)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package dev.weir.report.image;
+
+import com.github.weisj.jsvg.renderer.RenderContext;
+import com.github.weisj.jsvg.renderer.output.Output;
+import com.github.weisj.jsvg.renderer.output.TextOutput;
+import com.github.weisj.jsvg.renderer.output.impl.Graphics2DOutput;
+import java.awt.Graphics2D;
+import java.awt.Shape;
+import java.awt.geom.AffineTransform;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
+import org.apache.pdfbox.util.Matrix;
+
+/**
+ * Draws as {@link Graphics2DOutput} does, which makes shapes of texts, and notes the texts, so that
+ * a document can have them unseen at the same places: they can then be searched, copied and read
+ * aloud. For one thread.
+ */
+final class TextLayer extends Graphics2DOutput {
+  private final Letters letters;
+
+  TextLayer(Graphics2D graphics) {
+    this(graphics, new Letters());
+  }
+
+  private TextLayer(Graphics2D graphics, Letters letters) {
+    super(graphics);
+    this.letters = letters;
+  }
+
+  @Override
+  public Output createChild() {
+    return new TextLayer((Graphics2D) graphics().create(), letters);
+  }
+
+  @Override
+  public TextOutput textOutput() {
+    return letters;
+  }
+
+  @Override
+  public void fillShape(Shape shape) {
+    letters.place(transform());
+    super.fillShape(shape);
+  }
+
+  /**
+   * Letters that follow one another.
+   *
+   * @param at where the first one begins, on the page once it is placed
+   * @param size of the font
+   */
+  private record Line(AffineTransform at, float size, StringBuilder text) {}
+
+  /**
+   * Hears of a text's letters before their shapes are drawn, which is when their place is known.
+   */
+  private static final class Letters implements TextOutput {
+    private final List<Line> placed = new ArrayList<>();
+    private final List<Line> waiting = new ArrayList<>();
+    private boolean ended = true;
+
+    @Override
+    public void beginText() {
+      waiting.clear();
+      ended = true;
+    }
+
+    @Override
+    public void codepoint(String letter, AffineTransform glyph, RenderContext context) {
+      if (ended) {
+        float size = context.measureContext().em();
+        waiting.add(new Line(new AffineTransform(glyph), size, new StringBuilder()));
+        ended = false;
+      }
+      waiting.getLast().text().append(letter);
+    }
+
+    @Override
+    public void glyphRunBreak() {
+      ended = true;
+    }
+
+    @Override
+    public void endText() {
+      waiting.clear();
+    }
+
+    private void place(AffineTransform drawing) {
+      for (Line line : waiting) {
+        line.at().preConcatenate(drawing);
+        placed.add(line);
+      }
+      waiting.clear();
+    }
+  }
+
+  /** Writes them, unseen, onto a page of that height whose origin is at the bottom. */
+  void write(PDPageContentStream content, int height, InvisibleText text) throws IOException {
+    content.beginText();
+    content.setRenderingMode(RenderingMode.NEITHER);
+    for (Line line : letters.placed) {
+      AffineTransform at = new AffineTransform(1, 0, 0, -1, 0, height);
+      at.concatenate(line.at());
+      at.scale(1, -1);
+      content.setTextMatrix(new Matrix(at));
+      text.show(content, line.text().toString(), line.size());
+    }
+    content.endText();
+  }
+}

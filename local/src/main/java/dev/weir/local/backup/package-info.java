@@ -1,5 +1,0 @@
-/** Backups of a data folder: made from a running Weir, kept in a folder or a bucket, restored. */
-@NullMarked
-package dev.weir.local.backup;
-
-import org.jspecify.annotations.NullMarked;

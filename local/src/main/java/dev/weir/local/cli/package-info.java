@@ -1,5 +1,0 @@
-/** The weir command. */
-@NullMarked
-package dev.weir.local.cli;
-
-import org.jspecify.annotations.NullMarked;

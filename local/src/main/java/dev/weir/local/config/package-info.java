@@ -1,5 +1,0 @@
-/** The configuration of a server process, the same in standalone mode and in a pod. */
-@NullMarked
-package dev.weir.local.config;
-
-import org.jspecify.annotations.NullMarked;

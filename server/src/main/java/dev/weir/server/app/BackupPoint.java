@@ -1,0 +1,132 @@
+package dev.weir.server.app;
+
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SequenceWriter;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.backup.BackupSource;
+import dev.weir.datadir.backup.BackupSource.NamedFile;
+import dev.weir.meta.MetaNode;
+import dev.weir.server.component.MetadataComponent;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * What a backup needs at one moment while everything goes on: see {@link BackupSource#point}. The
+ * catalog comes last, so that it has every table that the dashboards before it read. Stateless.
+ */
+final class BackupPoint {
+  private static final int PAGE = 1_000;
+
+  private BackupPoint() {}
+
+  static void write(LocalNode node, OutputStream out) throws IOException {
+    DataFolder folder = node.folder();
+    try (ZipOutputStream zip = new ZipOutputStream(out)) {
+      for (Path file : List.of(folder.versionFile(), folder.tokenFile())) {
+        add(folder, file, zip);
+      }
+      addBelow(folder, folder.resources(), zip);
+
+      addDatabase(folder, node.metadata(), zip);
+      MetaNode.Copy meta = node.metaNode().copy();
+      zip.putNextEntry(new ZipEntry(relative(folder, MetaNode.copyFile(folder.meta()))));
+      zip.write(meta.state());
+      if (!meta.incomplete().isEmpty()) {
+        zip.putNextEntry(new ZipEntry(BackupSource.INCOMPLETE));
+        zip.write(JsonMappers.STRICT.writeValueAsBytes(meta.incomplete()));
+      }
+      zip.putNextEntry(new ZipEntry(BackupSource.TABLES));
+      addTables(node.store(), meta, zip);
+    }
+  }
+
+  private static void addBelow(DataFolder folder, Path root, ZipOutputStream zip)
+      throws IOException {
+    if (!Files.isDirectory(root)) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        // A file that is being written has a name that begins with a dot, and another one soon.
+        if (!file.getFileName().toString().startsWith(".")) {
+          add(folder, file, zip);
+        }
+      }
+    }
+  }
+
+  private static void add(DataFolder folder, Path file, ZipOutputStream zip) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      zip.putNextEntry(new ZipEntry(relative(folder, file)));
+      in.transferTo(zip);
+    } catch (NoSuchFileException removed) {
+      // A resource that was deleted just now.
+      return;
+    }
+  }
+
+  private static String relative(DataFolder folder, Path file) {
+    return folder.root().relativize(file).toString().replace('\\', '/');
+  }
+
+  private static void addDatabase(
+      DataFolder folder, MetadataComponent metadata, ZipOutputStream zip) throws IOException {
+    Path copy = folder.scratch().resolve("backup-" + UUID.randomUUID() + ".zip");
+    try {
+      metadata.flush();
+      metadata.database().copy(copy);
+      try (ZipInputStream database = new ZipInputStream(Files.newInputStream(copy))) {
+        for (ZipEntry file = database.getNextEntry();
+            file != null;
+            file = database.getNextEntry()) {
+          Path target = folder.database().resolve(Path.of(file.getName()).getFileName());
+          zip.putNextEntry(new ZipEntry(relative(folder, target)));
+          database.transferTo(zip);
+        }
+      }
+    } finally {
+      Files.deleteIfExists(copy);
+    }
+  }
+
+  private static void addTables(ObjectStore store, MetaNode.Copy meta, OutputStream out)
+      throws IOException {
+    Map<String, ObjectInfo> present = new HashMap<>();
+    String last = "";
+    List<ObjectInfo> page;
+    do {
+      page = store.list(meta.folder() + "/", last, PAGE);
+      page.forEach(object -> present.put(object.key(), object));
+      last = page.isEmpty() ? last : page.getLast().key();
+    } while (page.size() == PAGE);
+    ObjectWriter lines =
+        JsonMappers.STRICT
+            .writerFor(NamedFile.class)
+            .withRootValueSeparator("\n")
+            .without(com.fasterxml.jackson.core.JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+    try (SequenceWriter each = lines.writeValues(out)) {
+      for (String key : meta.keys()) {
+        ObjectInfo object = present.get(key);
+        each.write(
+            object == null
+                ? new NamedFile(key, -1, 0)
+                : new NamedFile(key, object.size(), object.modifiedEpochMillis()));
+      }
+    }
+  }
+}

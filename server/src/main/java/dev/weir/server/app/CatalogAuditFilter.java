@@ -1,0 +1,56 @@
+package dev.weir.server.app;
+
+import dev.weir.config.Role;
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.query.Caller;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.meta.rest.CatalogChange;
+import jakarta.enterprise.inject.Instance;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.ext.Provider;
+import java.util.List;
+
+/**
+ * Records the changes that clients make through Iceberg REST in the audit log. Commits of Weir's
+ * own components are left out: they are audited as the statements of their users.
+ */
+@Provider
+public class CatalogAuditFilter implements ContainerResponseFilter {
+  // Filters are created before the components start.
+  private final Instance<AuditLog> audit;
+  private final Instance<ServerSettings> settings;
+
+  public CatalogAuditFilter(Instance<AuditLog> audit, Instance<ServerSettings> settings) {
+    this.audit = audit;
+    this.settings = settings;
+  }
+
+  @Override
+  public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+    if (!(request.getProperty(CatalogChange.PROPERTY) instanceof List<?> changes)
+        || changes.isEmpty()
+        || !(request.getProperty("weir.caller") instanceof Caller caller)
+        || isFromComponent(request)) {
+      return;
+    }
+    for (Object each : changes) {
+      CatalogChange change = (CatalogChange) each;
+      if (change.action().equals(CatalogChange.WRITE)) {
+        // A streaming writer must not push other entries out of the log.
+        audit.get().recordOnce(caller, change.action(), change.object(), AuditLog.OK);
+      } else {
+        audit.get().record(caller, change.action(), change.object(), AuditLog.OK);
+      }
+    }
+  }
+
+  private boolean isFromComponent(ContainerRequestContext request) {
+    String shown = request.getHeaderString(PartToken.HTTP_HEADER);
+    return shown != null
+        && settings.get().role() == Role.META
+        && PartToken.of(settings.get().componentSecret()).isProvedBy(shown);
+  }
+}

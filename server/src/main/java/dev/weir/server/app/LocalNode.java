@@ -1,0 +1,181 @@
+package dev.weir.server.app;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.FolderLock;
+import dev.weir.datadir.LocalStore;
+import dev.weir.datadir.ProcessRecord;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.write.maintenance.MovedPositionDeletes;
+import dev.weir.meta.MetaNode;
+import dev.weir.meta.rest.IcebergRestRouter;
+import dev.weir.server.component.GatewayComponent;
+import dev.weir.server.component.Lifecycle;
+import dev.weir.server.component.MetaComponent;
+import dev.weir.server.component.MetaLink;
+import dev.weir.server.component.MetadataComponent;
+import dev.weir.server.component.PartStatus;
+import dev.weir.server.component.ProcessParts;
+import dev.weir.storage.ObjectStore;
+import dev.weir.web.catalog.CatalogAccess;
+import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Standalone mode: meta, the gateway and compute in one process, over a data folder. */
+public final class LocalNode implements ProcessParts {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final DataFolder folder;
+  private final String adminToken;
+  private final ObjectStore store;
+  private final MetadataComponent metadata;
+  private final MetaComponent meta;
+  private final GatewayComponent gateway;
+
+  /**
+   * Starts everything but HTTP.
+   *
+   * @param wrapStore lets a test observe or fail the object store
+   */
+  LocalNode(
+      ServerSettings settings,
+      CollectorRegistry metrics,
+      String version,
+      UnaryOperator<ObjectStore> wrapStore)
+      throws IOException {
+    this.folder = DataFolder.at(settings.data());
+    folder.prepare();
+    lifecycle.add(FolderLock.take(folder));
+    try {
+      // A killed process leaves its record; from here on it is that of the lock's holder.
+      ProcessRecord.remove(folder);
+      String token = folder.ensureAdminToken();
+      this.store = lifecycle.add(wrapStore.apply(LocalStore.open(folder, settings.bucket())));
+      this.metadata =
+          lifecycle.add(
+              new MetadataComponent(
+                  settings,
+                  DatabaseConfig.onDisk(Files.createDirectories(folder.database())),
+                  metrics));
+      // Opening the database takes as long as starting meta. Its first user reports a failure.
+      Thread.ofPlatform().daemon().name("open-database").start(metadata::checkDatabase);
+      this.meta =
+          lifecycle.add(
+              new MetaComponent(
+                  MetaConfig.single(folder.meta(), MetaConfig.Bootstrap.standard(token)), store));
+      int moved =
+          meta.node()
+              .bringMovedTables(new MovedPositionDeletes(store, folder.scratch().resolve("moved")));
+      if (moved > 0) {
+        LOG.info("relocated {} tables and views that were written in another folder", moved);
+      }
+      this.adminToken = AdminAccess.ensure(folder, meta.service(), SERVICE, token);
+      this.gateway =
+          lifecycle.add(
+              new GatewayComponent(
+                  settings,
+                  new GatewayComponent.Adapters(
+                      store,
+                      meta.service(),
+                      caller -> metaNode().catalog(caller.tenant()),
+                      metadata.history(),
+                      EngineNode::start,
+                      "127.0.0.1",
+                      true),
+                  metrics,
+                  version));
+    } catch (IOException | RuntimeException e) {
+      lifecycle.close();
+      throw e;
+    }
+  }
+
+  DataFolder folder() {
+    return folder;
+  }
+
+  String adminToken() {
+    return adminToken;
+  }
+
+  MetaNode metaNode() {
+    return meta.node();
+  }
+
+  EngineNode engine() {
+    return gateway.engine();
+  }
+
+  UploadFolder uploadFolder() {
+    return gateway.uploadFolder();
+  }
+
+  int flightPort() {
+    return gateway.flight().port();
+  }
+
+  @Override
+  public ObjectStore store() {
+    return store;
+  }
+
+  @Override
+  public MetaServiceBlockingStub meta() {
+    return meta.service();
+  }
+
+  @Override
+  public QueryGateway gateway() {
+    return engine().gateway();
+  }
+
+  @Override
+  public FileUploads uploads() {
+    return gateway.uploads();
+  }
+
+  @Override
+  public IcebergRestRouter icebergRest() {
+    return metaNode().icebergRest();
+  }
+
+  @Override
+  public CatalogAccess catalog() {
+    return () -> metaNode().catalog(SERVICE.tenant());
+  }
+
+  @Override
+  public MetadataComponent metadata() {
+    return metadata;
+  }
+
+  @Override
+  public List<PartStatus> check() {
+    return List.of(MetaLink.state(meta.service()), gateway.check());
+  }
+
+  /** Records how other commands reach this process, once HTTP is listening. */
+  void announce(int httpPort) {
+    new ProcessRecord(
+            ProcessHandle.current().pid(), httpPort, flightPort(), System.currentTimeMillis())
+        .write(folder);
+  }
+
+  @Override
+  public void close() {
+    ProcessRecord.remove(folder);
+    lifecycle.close();
+  }
+}

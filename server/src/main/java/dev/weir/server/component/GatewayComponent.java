@@ -1,0 +1,178 @@
+package dev.weir.server.component;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.FlightConfig;
+import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.MetaAuthenticator;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.database.activity.QueryHistory;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.resolve.MetaClient;
+import dev.weir.engine.analyzer.resolve.MetadataCache;
+import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.command.DataStatements;
+import dev.weir.engine.command.Statements;
+import dev.weir.engine.federation.Connections;
+import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.load.upload.LocalUploads;
+import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.protocol.flight.FlightSqlDoor;
+import dev.weir.engine.protocol.flight.MetaRelationCatalog;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import org.apache.iceberg.io.FileIO;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gateway: the engine, commands and writes, uploads, and the Flight SQL endpoint. */
+public final class GatewayComponent implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(GatewayComponent.class);
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final UploadFolder uploadFolder;
+  private final EngineNode engine;
+  private final FlightSqlDoor flight;
+  private @Nullable DataStatements writes;
+
+  /**
+   * The transports and adapters of a gateway. The caller closes them.
+   *
+   * @param engine starts the engine, with compute in this process or on remote nodes
+   * @param flightHost the interface that Flight SQL listens on
+   * @param onlyWriter whether no other gateway can be committing the files that a start finds
+   */
+  public record Adapters(
+      ObjectStore store,
+      MetaServiceBlockingStub meta,
+      Catalogs catalogs,
+      QueryHistory history,
+      BiFunction<EngineConfig, EngineNode.Surroundings, EngineNode> engine,
+      String flightHost,
+      boolean onlyWriter) {}
+
+  /** Starts the gateway. */
+  public GatewayComponent(
+      ServerSettings settings, Adapters adapters, CollectorRegistry metrics, String version)
+      throws IOException {
+    EngineConfig config = settings.engine();
+    FileIO io = new ObjectStoreFileIO(adapters.store());
+    Path scratch = settings.data().resolve("scratch");
+    try {
+      adapters.history().importFiles(settings.data().resolve("history"), config.cluster());
+      this.uploadFolder =
+          UploadFolder.open(
+              scratch.resolve("uploads"), UploadFolder.BYTES_MAX, UploadFolder.DISK_RESERVE_BYTES);
+      this.engine =
+          lifecycle.add(
+              adapters
+                  .engine()
+                  .apply(
+                      config,
+                      new EngineNode.Surroundings(
+                          adapters.store(),
+                          io,
+                          adapters.meta(),
+                          sessions -> commands(config, scratch, adapters, sessions),
+                          adapters.history()::record,
+                          metrics)));
+      this.flight =
+          lifecycle.add(
+              FlightSqlDoor.start(
+                  FlightConfig.defaults(settings.config().flight().port())
+                      .withHost(adapters.flightHost()),
+                  engine.gateway(),
+                  new MetaRelationCatalog(
+                      new MetaClient(adapters.meta()),
+                      new MetadataCache(io, config.caches().metadataBytesMax())),
+                  uploadFolder,
+                  new MetaAuthenticator(adapters.meta()),
+                  engine.allocator(),
+                  version));
+    } catch (IOException | RuntimeException e) {
+      lifecycle.close();
+      throw e;
+    }
+  }
+
+  private CommandRunner commands(
+      EngineConfig config, Path scratch, Adapters adapters, SessionOpener sessions) {
+    MetaCalls calls = new MetaCalls(adapters.meta());
+    WriteConfig defaults =
+        WriteConfig.defaults(
+            scratch, config.sqlEngine().threads(), config.sqlEngine().memoryBytesMax());
+    DataStatements data;
+    try {
+      data =
+          lifecycle.add(
+              DataStatements.open(
+                  adapters.onlyWriter() ? defaults.withOrphanAgeMillis(0) : defaults,
+                  adapters.store(),
+                  adapters.catalogs(),
+                  new TableAccess(calls),
+                  sessions,
+                  uploadFolder));
+      int swept = data.sweepOrphans(ProcessParts.SERVICE);
+      if (swept > 0) {
+        LOG.info("removed {} data files of interrupted writes", swept);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    this.writes = data;
+    return new Statements(
+        data,
+        adapters.catalogs(),
+        calls,
+        sessions,
+        this::clusters,
+        adapters.history()::listUsage,
+        new Connections(adapters.store()),
+        new OutsideDatabases(config.secretsFolder()));
+  }
+
+  private List<ClusterDirectory.Cluster> clusters() {
+    return engine.clusters();
+  }
+
+  public EngineNode engine() {
+    return engine;
+  }
+
+  public FlightSqlDoor flight() {
+    return flight;
+  }
+
+  public UploadFolder uploadFolder() {
+    return uploadFolder;
+  }
+
+  public LocalUploads uploads() {
+    return new LocalUploads(
+        engine.gateway(), uploadFolder, Objects.requireNonNull(writes)::preview);
+  }
+
+  /** Whether Flight SQL is listening. */
+  public PartStatus check() {
+    int port = flight.port();
+    return new PartStatus("Flight SQL", port > 0, port > 0 ? "port " + port : "not listening");
+  }
+
+  @Override
+  public void close() {
+    lifecycle.close();
+  }
+}

@@ -1,0 +1,83 @@
+package dev.weir.server.component;
+
+import dev.weir.config.ServerConfig;
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.engine.GatewayNode;
+import dev.weir.engine.protocol.grpc.QueryDoor;
+import dev.weir.engine.protocol.scaling.DemandService;
+import dev.weir.engine.protocol.scaling.ScalerDoor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The endpoints that a gateway has only in a cluster: gRPC for web and workers, and KEDA's scaler.
+ */
+final class GatewayEndpoints implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(GatewayEndpoints.class);
+
+  /** Web servers fetch a result at once; users request the next page later. */
+  private static final Duration QUIET = Duration.ofSeconds(10);
+
+  private static final Duration DRAIN = Duration.ofSeconds(PodEnvironment.GATEWAY_DRAIN_SECONDS);
+
+  /** Aborted statements end, and their clients fetch the error, before the endpoints close. */
+  private static final Duration ABORT_DRAIN = Duration.ofSeconds(5);
+
+  private static final Duration ABORT_QUIET = Duration.ofSeconds(1);
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final GatewayComponent gateway;
+  private final GatewayNode node;
+  private final QueryDoor queries;
+
+  GatewayEndpoints(
+      ServerSettings settings, PodTransports transports, GatewayComponent gateway, GatewayNode node)
+      throws IOException {
+    this.gateway = gateway;
+    this.node = node;
+    this.queries =
+        lifecycle.add(
+            QueryDoor.open(
+                transports.listen(PodEnvironment.PARTS_PORT),
+                transports.token(),
+                node.gateway(),
+                gateway.uploads(),
+                new DemandService(node.watch())));
+    lifecycle.add(
+        ScalerDoor.open(
+            new MetaConfig.Listen(PodTransports.ALL_INTERFACES, PodEnvironment.SCALER_PORT),
+            node.watch(),
+            otherScalers(settings.config())));
+  }
+
+  /** The scaler endpoints of the other gateways; none if their address is not configured. */
+  private static Supplier<List<String>> otherScalers(ServerConfig config) {
+    Optional<String> all = config.gateway().allTarget();
+    if (all.isEmpty()) {
+      return List::of;
+    }
+    String port = ":" + PodEnvironment.SCALER_PORT;
+    Addresses gateways = Addresses.of(Addresses.hostOf(all.get()) + port);
+    String own = Addresses.literal(config.address().orElse("")) + port;
+    return () -> gateways.get().stream().filter(address -> !address.equals(own)).toList();
+  }
+
+  /** Waits until running queries have finished and their results have been fetched. */
+  @Override
+  public void close() {
+    gateway.flight().leave();
+    if (!queries.drain(node::running, QUIET, DRAIN)) {
+      LOG.atWarn().addKeyValue("queries", node.running()).log("queries are cut off");
+      node.abortRunning();
+      boolean unused = queries.drain(node::running, ABORT_QUIET, ABORT_DRAIN);
+    }
+    lifecycle.close();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.weir.server.component;
+
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.MetaPatience;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.meta.MetaNode;
+import dev.weir.meta.raft.RaftStatus;
+import dev.weir.storage.ObjectStore;
+
+/** A member of the meta group, and the in-process client of its service. */
+public final class MetaComponent implements AutoCloseable {
+  private final MetaNode node;
+  private final MetaServiceBlockingStub service;
+
+  /**
+   * Starts the member.
+   *
+   * @param config the transport: a group of one without listeners, or a member on a network
+   */
+  public MetaComponent(MetaConfig config, ObjectStore store) {
+    this.node = MetaNode.start(config, store);
+    this.service =
+        MetaServiceGrpc.newBlockingStub(node.inProcessChannel())
+            .withInterceptors(new MetaPatience());
+  }
+
+  public MetaNode node() {
+    return node;
+  }
+
+  public MetaServiceBlockingStub service() {
+    return service;
+  }
+
+  /** A member that the group has not admitted yet is alive, but not ready. */
+  public PartStatus check() {
+    RaftStatus status = node.status();
+    if (!status.peerIds().contains(status.nodeId())) {
+      return new PartStatus(PartStatus.META, false, "waiting to join the group");
+    }
+    return MetaLink.state(status.leaderId(), status.appliedIndex());
+  }
+
+  @Override
+  public void close() {
+    node.close();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.weir.server.component;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.config.RedisConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.database.DatabaseKind;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.ActivityMetrics;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.QueryHistory;
+import dev.weir.queue.Coordination;
+import dev.weir.queue.QueueLimits;
+import dev.weir.queue.database.DatabaseCoordination;
+import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.redis.RedisCoordination;
+import io.prometheus.client.CollectorRegistry;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The metadata DB and the services over it that the components of a process share. The database is
+ * opened on first use, so the gateway and meta start and serve while it is unavailable.
+ * Thread-safe.
+ */
+public final class MetadataComponent implements AutoCloseable {
+  private static final long DISK_RESERVE_BYTES = 32L << 20;
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final Supplier<MetadataDatabase> database;
+  private final Supplier<Coordination> coordination;
+  private final AuditLog audit;
+  private final QueryHistory history;
+
+  public MetadataComponent(
+      ServerSettings settings, DatabaseConfig config, CollectorRegistry metrics) {
+    this.database = lifecycle.addLazily(() -> MetadataDatabase.open(config));
+    this.coordination = lifecycle.addLazily(() -> coordination(database.get(), settings.redis()));
+    Supplier<MetadataDatabase> forLogs = () -> requireSpace(database.get(), settings.data());
+    this.audit = lifecycle.add(new AuditLog(forLogs, InstantSource.system()));
+    this.history = lifecycle.add(new QueryHistory(forLogs, audit));
+    metrics.register(new ActivityMetrics(audit, history));
+  }
+
+  /** H2 shuts down when a write meets a full disk, so log entries wait in memory instead. */
+  private static MetadataDatabase requireSpace(MetadataDatabase database, Path data) {
+    if (database.kind() == DatabaseKind.H2 && data.toFile().getUsableSpace() < DISK_RESERVE_BYTES) {
+      throw new WeirException(
+          ErrorCode.DISK_FULL,
+          "The query history and the audit log cannot be updated: the disk is almost full.",
+          "Free space in the data folder; buffered entries are then written.");
+    }
+    return database;
+  }
+
+  private static Coordination coordination(MetadataDatabase database, @Nullable RedisConfig redis) {
+    QueueLimits limits = QueueLimits.standard();
+    return redis == null
+        ? new DatabaseCoordination(database, limits)
+        : new RedisCoordination(redis, limits, new LeftJobs(database));
+  }
+
+  /**
+   * The database.
+   *
+   * @throws WeirException as {@link MetadataDatabase#open}
+   */
+  public MetadataDatabase database() {
+    return database.get();
+  }
+
+  /** Jobs, locks and messages between processes. */
+  public Coordination coordination() {
+    return coordination.get();
+  }
+
+  public AuditLog audit() {
+    return audit;
+  }
+
+  public QueryHistory history() {
+    return history;
+  }
+
+  /** Closes a user of these services before them, whatever else closes it. */
+  public void addDependent(AutoCloseable dependent) {
+    lifecycle.add(dependent);
+  }
+
+  /** Writes the buffered history and audit entries. */
+  public void flush() {
+    history.flush();
+    audit.flush();
+  }
+
+  /** Whether the database responds now. */
+  public PartStatus checkDatabase() {
+    try {
+      return new PartStatus("metadata DB", true, database().checkReady());
+    } catch (WeirException e) {
+      return new PartStatus("metadata DB", false, e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    lifecycle.close();
+  }
+}

@@ -1,0 +1,229 @@
+package dev.weir.server.component;
+
+import dev.weir.config.Role;
+import dev.weir.config.ServerConfig;
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.config.ComputeConfig;
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.engine.ComputeNode;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.GatewayNode;
+import dev.weir.engine.gateway.remote.NodeAccess;
+import dev.weir.meta.MemberId;
+import dev.weir.meta.rest.IcebergRestRouter;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import dev.weir.web.catalog.CatalogAccess;
+import dev.weir.web.remote.RemoteGateway;
+import dev.weir.web.remote.RemoteUploads;
+import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.apache.iceberg.rest.RESTCatalog;
+import org.jspecify.annotations.Nullable;
+
+/** The process of a pod: the component of its role, over network transports. */
+public final class PodProcess implements ProcessParts {
+  /** How long a query waits for a gateway: a lost one is replaced in that time. */
+  private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(30);
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final ServerSettings settings;
+  private final PodTransports transports;
+  private final List<Supplier<PartStatus>> checks = new ArrayList<>();
+  private @Nullable MetaComponent member;
+  private @Nullable GatewayComponent gateway;
+  private @Nullable GatewayNode gatewayNode;
+
+  private PodProcess(ServerSettings settings, CollectorRegistry metrics) {
+    this.settings = settings;
+    this.transports = lifecycle.add(new PodTransports(settings, metrics));
+  }
+
+  /** Starts the component, after waiting for the services that it cannot start without. */
+  public static PodProcess start(
+      ServerSettings settings, CollectorRegistry metrics, String version) {
+    PodProcess pod = new PodProcess(settings, metrics);
+    pod.checks.add(pod::checkMeta);
+    try {
+      switch (settings.role()) {
+        case ALL -> throw new IllegalArgumentException("standalone mode is not a pod");
+        case META -> pod.startMeta();
+        case GATEWAY -> pod.startGateway(metrics, version);
+        case COMPUTE -> pod.startCompute(metrics);
+        case WEB, WORKER -> Patience.untilThere("the metadata DB", pod.metadata()::database);
+      }
+      return pod;
+    } catch (IOException e) {
+      pod.close();
+      throw new UncheckedIOException(e);
+    } catch (RuntimeException e) {
+      pod.close();
+      throw e;
+    }
+  }
+
+  /**
+   * The member founds the group if the operator names it as the founder, and otherwise waits to be
+   * admitted. An existing log takes precedence over both.
+   */
+  private void startMeta() {
+    Path folder = settings.data().resolve("meta");
+    String pod = settings.config().pod().orElseThrow();
+    boolean founds =
+        settings
+            .mounts()
+            .read(PodEnvironment.META_GROUP_FOLDER, PodEnvironment.META_FOUNDER_FILE)
+            .equals(pod);
+    MetaConfig.Peer self = settings.member(MemberId.of(folder, pod));
+    MetaConfig config =
+        new MetaConfig(
+            self,
+            PodTransports.ALL_INTERFACES,
+            founds ? List.of(self) : List.of(),
+            folder,
+            "warehouse",
+            transports.listen(PodEnvironment.META_PORT),
+            MetaConfig.SNAPSHOT_EVERY_ENTRIES_DEFAULT,
+            MetaConfig.TIMEOUT_MILLIS_DEFAULT,
+            MetaConfig.TIMEOUT_MILLIS_DEFAULT,
+            MetaConfig.DISK_RESERVE_BYTES_DEFAULT,
+            MetaConfig.Bootstrap.standard(settings.adminToken()));
+    member = lifecycle.add(new MetaComponent(config, transports.awaitStore()));
+  }
+
+  private void startGateway(CollectorRegistry metrics, String version) throws IOException {
+    ObjectStore store = transports.awaitStore();
+    RESTCatalog catalog = Patience.untilThere("the catalog", transports::catalog);
+    GatewayComponent started =
+        lifecycle.add(
+            new GatewayComponent(
+                settings,
+                new GatewayComponent.Adapters(
+                    store,
+                    meta(),
+                    caller -> catalog,
+                    metadata().history(),
+                    this::startRemoteEngine,
+                    PodTransports.ALL_INTERFACES,
+                    false),
+                metrics,
+                version));
+    gateway = started;
+    lifecycle.add(
+        new GatewayEndpoints(settings, transports, started, Objects.requireNonNull(gatewayNode)));
+    checks.add(started::check);
+  }
+
+  private EngineNode startRemoteEngine(EngineConfig config, EngineNode.Surroundings surroundings) {
+
+    GatewayNode node =
+        GatewayNode.start(
+            config,
+            surroundings,
+            new NodeAccess(
+                transports.token(),
+                transports.tls(),
+                settings.config().compute().name().orElse("")),
+            name ->
+                name.equals(config.cluster())
+                    || settings
+                        .mounts()
+                        .read(PodEnvironment.CLUSTERS_FOLDER, PodEnvironment.CLUSTER_NAMES_FILE)
+                        .lines()
+                        .anyMatch(name::equals));
+    gatewayNode = node;
+    return node.engine();
+  }
+
+  private void startCompute(CollectorRegistry metrics) {
+    ServerConfig config = settings.config();
+    ObjectStore store = transports.awaitStore();
+
+    // A restarted container is a new node: the queries of the previous one are gone.
+    String id = config.pod().orElseThrow() + "-" + UUID.randomUUID().toString().substring(0, 8);
+    ComputeNode node =
+        lifecycle.add(
+            ComputeNode.start(
+                settings.engine(),
+                ComputeConfig.defaults(
+                    id,
+                    config.address().orElseThrow(),
+                    config.cache().strategy().orElse(CacheStrategy.LOAD_ON_DEMAND),
+                    transports.tls()),
+                new ComputeNode.Surroundings(
+                    store, new ObjectStoreFileIO(store), meta(), transports.token(), metrics)));
+    checks.add(() -> new PartStatus("compute", node.port() > 0, node.running() + " queries run"));
+  }
+
+  private PartStatus checkMeta() {
+    return member == null ? transports.meta().state() : member.check();
+  }
+
+  @Override
+  public MetaServiceBlockingStub meta() {
+    return member == null ? transports.meta().stub() : member.service();
+  }
+
+  @Override
+  public QueryGateway gateway() {
+    return gateway == null
+        ? new RemoteGateway(transports.gateways(), GATEWAY_TIMEOUT)
+        : gateway.engine().gateway();
+  }
+
+  @Override
+  public FileUploads uploads() {
+    return gateway == null
+        ? new RemoteUploads(transports.gateways(), GATEWAY_TIMEOUT)
+        : gateway.uploads();
+  }
+
+  @Override
+  public IcebergRestRouter icebergRest() {
+    return Objects.requireNonNull(member, "only meta serves Iceberg REST").node().icebergRest();
+  }
+
+  @Override
+  public CatalogAccess catalog() {
+    return transports::catalog;
+  }
+
+  @Override
+  public ObjectStore store() {
+    return transports.store();
+  }
+
+  @Override
+  public MetadataComponent metadata() {
+    return transports.metadata();
+  }
+
+  @Override
+  public boolean servesWithoutMeta() {
+    return settings.role() != Role.META && settings.role() != Role.COMPUTE;
+  }
+
+  @Override
+  public List<PartStatus> check() {
+    return checks.stream().map(Supplier::get).toList();
+  }
+
+  @Override
+  public void close() {
+    lifecycle.close();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.weir.server.component;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.component.KeepAlive;
+import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.config.ObjectStores;
+import dev.weir.web.remote.GatewayPods;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.prometheus.client.CollectorRegistry;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.iceberg.rest.RESTCatalog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The network clients and adapters of a pod. Each is opened on first use. Thread-safe. */
+final class PodTransports implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PodTransports.class);
+
+  static final String ALL_INTERFACES = "0.0.0.0";
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final ServerSettings settings;
+  private final PartToken token;
+  private final @Nullable PartTls tls;
+  private final Supplier<ObjectStore> store;
+  private final Supplier<MetaLink> meta;
+  private final Supplier<RESTCatalog> catalog;
+  private final Supplier<GatewayPods> gateways;
+  private final Supplier<MetadataComponent> metadata;
+
+  PodTransports(ServerSettings settings, CollectorRegistry metrics) {
+    this.settings = settings;
+    this.token = PartToken.of(settings.componentSecret());
+    this.tls = settings.tls();
+    StorageConfig storage = StorageConfig.s3(settings.bucket().orElseThrow());
+    this.store = lifecycle.addLazily(() -> ObjectStores.open(storage));
+    this.meta =
+        lifecycle.addLazily(
+            () -> MetaLink.to(settings.config().meta().target().orElseThrow(), token, tls));
+    this.catalog = lifecycle.addLazily(() -> RemoteCatalog.open(settings, storage));
+    this.gateways = lifecycle.addLazily(this::openGateways);
+    this.metadata =
+        lifecycle.addLazily(
+            () ->
+                new MetadataComponent(
+                    settings, settings.database().orElseGet(this::embeddedDatabase), metrics));
+  }
+
+  /** Manifests of earlier releases give the metadata DB only to web and worker pods. */
+  private DatabaseConfig embeddedDatabase() {
+    LOG.warn(
+        "{} is not set: the query history, usage and audit entries of this pod stay in its data folder",
+        PodEnvironment.DATABASE_URL);
+    return DatabaseConfig.onDisk(settings.data().resolve("db"));
+  }
+
+  private GatewayPods openGateways() {
+    String ready = settings.config().gateway().target().orElseThrow();
+    String all = settings.config().gateway().allTarget().orElseThrow();
+    return new GatewayPods(
+        Addresses.of(ready),
+        Addresses.of(all),
+        address -> channel(address, Addresses.hostOf(ready)),
+        token);
+  }
+
+  /** A gateway is reached by its address; its certificate has the name of the Service. */
+  private ManagedChannel channel(String address, String name) {
+    return NettyChannelBuilder.forTarget(address, PartTls.ofClient(tls))
+        .withOption(
+            ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) KeepAlive.CONNECTED_WITHIN.toMillis())
+        .overrideAuthority(name)
+        .keepAliveTime(KeepAlive.ASKED_EVERY.toSeconds(), TimeUnit.SECONDS)
+        .keepAliveTimeout(KeepAlive.ANSWERED_WITHIN.toSeconds(), TimeUnit.SECONDS)
+        .build();
+  }
+
+  /** An endpoint for other components on all interfaces, with their token and TLS. */
+  MetaConfig.Listen listen(int port) {
+    return new MetaConfig.Listen(ALL_INTERFACES, port, token, tls);
+  }
+
+  PartToken token() {
+    return token;
+  }
+
+  @Nullable PartTls tls() {
+    return tls;
+  }
+
+  ObjectStore store() {
+    return store.get();
+  }
+
+  /** As {@link #store}, waiting for it: the pods of a warehouse start in no order. */
+  ObjectStore awaitStore() {
+    return Patience.untilThere("the object store", store);
+  }
+
+  MetaLink meta() {
+    return meta.get();
+  }
+
+  RESTCatalog catalog() {
+    return catalog.get();
+  }
+
+  GatewayPods gateways() {
+    return gateways.get();
+  }
+
+  MetadataComponent metadata() {
+    return metadata.get();
+  }
+
+  @Override
+  public void close() {
+    lifecycle.close();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.weir.server.component;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.storage.config.StorageProperties;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.iceberg.CatalogProperties;
+import org.apache.iceberg.rest.RESTCatalog;
+import org.apache.iceberg.rest.auth.AuthProperties;
+
+/** The catalog behind Iceberg REST, with the rights of the service. */
+final class RemoteCatalog {
+  private static final String CONNECT_MILLIS = "3000";
+
+  /**
+   * Longer than meta itself waits for its group. Without a limit, a call to a machine that has lost
+   * its power would wait for a quarter of an hour.
+   */
+  private static final String ANSWER_MILLIS =
+      Long.toString(MetaConfig.TIMEOUT_MILLIS_DEFAULT + 5_000);
+
+  private RemoteCatalog() {}
+
+  /**
+   * Requests the catalog's configuration once.
+   *
+   * @param storage where the files of the tables are
+   * @throws org.apache.iceberg.exceptions.RESTException if meta does not respond
+   */
+  static RESTCatalog open(ServerSettings settings, StorageConfig storage) {
+    String url = settings.config().meta().url().orElseThrow();
+    Path tlsFolder = settings.tlsFolder();
+    Map<String, String> properties = new HashMap<>();
+    properties.put(CatalogProperties.URI, url + "/iceberg");
+    properties.put(AuthProperties.AUTH_TYPE, AuthProperties.AUTH_TYPE_NONE);
+    properties.put("header.Authorization", "Bearer " + settings.adminToken());
+    properties.put(
+        "header." + PartToken.HTTP_HEADER,
+        PartToken.of(settings.componentSecret()).authorization());
+    properties.put("rest.client.connection-timeout-ms", CONNECT_MILLIS);
+    properties.put("rest.client.socket-timeout-ms", ANSWER_MILLIS);
+    properties.put(CatalogProperties.FILE_IO_IMPL, ObjectStoreFileIO.class.getName());
+    if (tlsFolder != null) {
+      properties.put(PartTlsConfigurer.PROPERTY, PartTlsConfigurer.class.getName());
+      properties.put(PartTlsConfigurer.FOLDER, tlsFolder.toString());
+    }
+    properties.putAll(StorageProperties.format(storage));
+    RESTCatalog catalog = new RESTCatalog();
+    catalog.initialize("weir", properties);
+    return catalog;
+  }
+}

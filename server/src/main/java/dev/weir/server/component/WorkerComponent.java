@@ -1,0 +1,50 @@
+package dev.weir.server.component;
+
+import dev.weir.config.ServerConfig;
+import dev.weir.config.ServerSettings;
+import dev.weir.content.report.ReportReaders;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.report.document.DocumentWriter;
+import dev.weir.worker.WorkerNode;
+import dev.weir.worker.report.ReportRunner;
+import dev.weir.worker.report.ReportSettings;
+import io.prometheus.client.CollectorRegistry;
+import java.util.List;
+
+/** The worker and the scheduler. They need the metadata DB and a gateway, but no web component. */
+public final class WorkerComponent {
+  private WorkerComponent() {}
+
+  /**
+   * Starts them; the caller closes the node.
+   *
+   * @param httpPort the port of this process, for links in reports in standalone mode
+   */
+  public static WorkerNode start(
+      ServerSettings settings, ProcessParts adapters, int httpPort, CollectorRegistry metrics) {
+    ServerConfig config = settings.config();
+    MetadataDatabase database = adapters.metadata().database();
+    QueryGateway gateway = adapters.gateway();
+    ReportSettings delivery =
+        new ReportSettings(
+            config.mail().server().orElse(null),
+            config.mail().from().orElse(null),
+            settings.secrets(),
+            config.webhook().allow().orElse(List.of()),
+            settings.publicUrl(httpPort));
+    return WorkerNode.start(
+        config.pod().orElse("process-" + ProcessHandle.current().pid()),
+        config.jobsMax(),
+        new WorkerNode.Ports(
+            database,
+            adapters.metadata().coordination(),
+            gateway,
+            adapters.meta(),
+            adapters::store,
+            () -> adapters.catalog().open(),
+            new ReportRunner.Parts(
+                ReportReaders.create(gateway, database), new DocumentWriter(), delivery)),
+        metrics);
+  }
+}

@@ -1,0 +1,169 @@
+package dev.weir.server.resources;
+
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.WeirStatus;
+import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.cluster.ComputeClusterStatus;
+import dev.weir.crds.condition.Condition;
+import dev.weir.crds.condition.ConditionType;
+import dev.weir.crds.condition.Conditions;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.UnimplementedField;
+import dev.weir.crds.warehouse.DisabledComponent;
+import dev.weir.crds.warehouse.OptionalComponent;
+import dev.weir.crds.warehouse.Profile;
+import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.WarehouseStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The kinds that are this process itself: a Warehouse and its ComputeClusters need no pods here.
+ * Their settings for pods mean nothing on a laptop, and their status says what they are instead.
+ */
+public final class ProcessResources {
+  /** The optional components of standalone mode, and the variable that enables each. */
+  private static final Map<OptionalComponent, String> VARIABLES =
+      Map.of(
+          OptionalComponent.REDIS, PodEnvironment.REDIS_URL,
+          OptionalComponent.SEARCH, PodEnvironment.SEARCH_URL,
+          OptionalComponent.MAIL, PodEnvironment.MAIL_SERVER + " and " + PodEnvironment.MAIL_FROM);
+
+  private static final String WAREHOUSE_FIELDS =
+      "; of the specification, only defaultComputeClusterRef, gateway.resultCacheBytesMax and auth.sessionLifetime apply in standalone mode";
+
+  private final StandaloneSettings settings;
+  private final String version;
+  private final String url;
+  private final String flightSqlUrl;
+  private final List<DisabledComponent> disabled;
+
+  /**
+   * @param store holds the resources
+   * @param meta receives their settings
+   * @param version of this process
+   * @param url of its HTTP door
+   * @param flightSqlUrl of its Flight SQL door
+   * @param enabled the optional components that this process is configured with
+   */
+  public ProcessResources(
+      ResourceStore store,
+      MetaServiceBlockingStub meta,
+      String version,
+      String url,
+      String flightSqlUrl,
+      Set<OptionalComponent> enabled) {
+    this.settings = new StandaloneSettings(store, meta);
+    this.disabled =
+        VARIABLES.entrySet().stream()
+            .filter(component -> !enabled.contains(component.getKey()))
+            .sorted(Map.Entry.comparingByKey())
+            .map(component -> component.getKey().disabled(component.getValue()))
+            .toList();
+    this.version = version;
+    this.url = url;
+    this.flightSqlUrl = flightSqlUrl;
+  }
+
+  /** Whether the resource is a Warehouse or a ComputeCluster. */
+  static boolean covers(WeirResource<?, ?> resource) {
+    return resource instanceof Warehouse || resource instanceof ComputeCluster;
+  }
+
+  /**
+   * Puts the settings of a {@linkplain #covers covered} resource in force and returns its status.
+   */
+  WeirStatus apply(WeirResource<?, ?> resource, Instant now) {
+    boolean counts = settings.publish().contains(resource.getMetadata().getUid());
+    return resource instanceof Warehouse warehouse
+        ? warehouse(warehouse, counts, now)
+        : cluster((ComputeCluster) resource, counts, now);
+  }
+
+  /** Withdraws the settings of a {@linkplain #covers covered} resource. */
+  void delete(WeirResource<?, ?> resource) {
+    settings.remove(resource);
+  }
+
+  private WarehouseStatus warehouse(Warehouse warehouse, boolean counts, Instant now) {
+    Conditions conditions = conditions(warehouse, now);
+    if (warehouse.getSpec().profile() == Profile.PRODUCTION) {
+      conditions.fails(
+          ConditionType.READY,
+          Reason.INVALID_SPEC,
+          "profile Production needs a cluster: this process keeps its metadata DB on the laptop's disk;"
+              + " apply it with kubectl, or use profile: Development here");
+    } else {
+      conditions.holds(
+          ConditionType.READY,
+          Reason.AS_SPECIFIED,
+          "this process, at "
+              + url
+              + disabledSuffix()
+              + (counts
+                  ? WAREHOUSE_FIELDS
+                  : "; its specification has no effect, because another Warehouse configures this process"));
+    }
+    return new WarehouseStatus(
+        conditions.toList(),
+        warehouse.getMetadata().getGeneration(),
+        version,
+        url,
+        flightSqlUrl,
+        url + "/iceberg",
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        disabled);
+  }
+
+  private String disabledSuffix() {
+    return disabled.isEmpty()
+        ? ""
+        : disabled.stream()
+            .map(DisabledComponent::name)
+            .collect(Collectors.joining(", ", "; off: ", ""));
+  }
+
+  private ComputeClusterStatus cluster(ComputeCluster cluster, boolean counts, Instant now) {
+    Conditions conditions = conditions(cluster, now);
+    UnimplementedField.blocking(cluster)
+        .ifPresentOrElse(
+            message -> conditions.fails(ConditionType.READY, Reason.NOT_YET_SUPPORTED, message),
+            () ->
+                conditions.holds(
+                    ConditionType.READY,
+                    Reason.AS_SPECIFIED,
+                    "one node, in this process; it is never suspended"
+                        + (counts
+                            ? "; of the specification, only limits apply in standalone mode"
+                            : "; its limits have no effect, because a cluster of this name in another namespace takes precedence")));
+    return new ComputeClusterStatus(
+        conditions.toList(),
+        cluster.getMetadata().getGeneration(),
+        1,
+        null,
+        1,
+        1,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private static Conditions conditions(
+      WeirResource<?, ? extends WeirStatus> resource, Instant now) {
+    WeirStatus before = resource.getStatus();
+    List<Condition> last = before == null ? List.of() : before.conditions();
+    return new Conditions(last, resource.getMetadata().getGeneration(), now)
+        .holds(ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource));
+  }
+}

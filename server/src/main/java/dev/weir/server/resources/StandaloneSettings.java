@@ -1,0 +1,116 @@
+package dev.weir.server.resources;
+
+import dev.weir.client.apply.WarehouseSettingsFactory;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.kind.Kind;
+import dev.weir.crds.warehouse.Profile;
+import dev.weir.crds.warehouse.Warehouse;
+import io.grpc.StatusRuntimeException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the settings of the applied Warehouse and ComputeClusters in meta, as the operator does.
+ * One process is one warehouse: of several Warehouses, and of ComputeClusters with the same name,
+ * the first in the order of their keys counts. Thread-safe.
+ */
+final class StandaloneSettings {
+  private static final String DEFAULT_CLUSTER = "default";
+  private static final Set<String> KINDS =
+      Set.of(Kind.WAREHOUSE.text(), Kind.COMPUTE_CLUSTER.text());
+
+  private final ResourceStore store;
+  private final MetaServiceBlockingStub meta;
+
+  /** UIDs of resources that are being deleted and may still be in the store. */
+  private final Set<String> deleted = new HashSet<>();
+
+  StandaloneSettings(ResourceStore store, MetaServiceBlockingStub meta) {
+    this.store = store;
+    this.meta = meta;
+  }
+
+  /**
+   * Stores the settings and returns when they are in force.
+   *
+   * @return the UIDs of the resources whose settings count
+   * @throws WeirException if meta is unavailable
+   */
+  synchronized Set<String> publish() {
+    List<? extends WeirResource<?, ?>> resources =
+        store.list().stream()
+            .filter(stored -> KINDS.contains(stored.key().kind()))
+            .map(LaptopReconciler::typed)
+            .toList();
+    deleted.retainAll(resources.stream().map(StandaloneSettings::uid).toList());
+    Warehouse warehouse = null;
+    Map<String, ComputeCluster> clusters = new LinkedHashMap<>();
+    for (WeirResource<?, ?> resource : resources) {
+      if (deleted.contains(uid(resource))) {
+        continue;
+      }
+      if (resource instanceof ComputeCluster cluster) {
+        clusters.putIfAbsent(cluster.getMetadata().getName(), cluster);
+      } else if (warehouse == null
+          && resource instanceof Warehouse candidate
+          && candidate.getSpec().profile() != Profile.PRODUCTION) {
+        warehouse = candidate;
+      }
+    }
+    put(settings(warehouse, clusters));
+    Set<String> counted =
+        new HashSet<>(clusters.values().stream().map(StandaloneSettings::uid).toList());
+    if (warehouse != null) {
+      counted.add(uid(warehouse));
+    }
+    return counted;
+  }
+
+  /** Stores the settings without a resource that is about to be deleted. */
+  synchronized void remove(WeirResource<?, ?> resource) {
+    deleted.add(uid(resource));
+    try {
+      var unused = publish();
+    } catch (WeirException e) {
+      deleted.remove(uid(resource));
+      throw e;
+    }
+  }
+
+  /** Resources stored by earlier releases have no creation time, and ran on cluster "default". */
+  private static WarehouseSettings settings(
+      @Nullable Warehouse warehouse, Map<String, ComputeCluster> clusters) {
+    WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, clusters.values());
+    boolean named = warehouse != null && warehouse.getSpec().defaultComputeClusterRef() != null;
+    return !named && clusters.containsKey(DEFAULT_CLUSTER)
+        ? settings.toBuilder().setDefaultCluster(DEFAULT_CLUSTER).build()
+        : settings;
+  }
+
+  private void put(WarehouseSettings settings) {
+    try {
+      WarehouseSettingsCache.put(meta, settings);
+    } catch (StatusRuntimeException e) {
+      throw MetaErrors.fromStatus(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE, "the process is stopping", "Try again after it has started.", e);
+    }
+  }
+
+  private static String uid(WeirResource<?, ?> resource) {
+    return resource.getMetadata().getUid();
+  }
+}

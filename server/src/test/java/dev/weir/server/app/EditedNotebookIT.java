@@ -1,0 +1,133 @@
+package dev.weir.server.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A notebook that somebody writes and runs, cell by cell. */
+@QuarkusTest
+@WithTestResource(TestingProcess.class)
+@Timeout(180)
+class EditedNotebookIT {
+  private static final String PATH = "/api/v1/notebooks/edited";
+
+  @TestHTTPResource("/")
+  URI base;
+
+  @Inject LocalNode node;
+  @Inject MetaServiceBlockingStub meta;
+
+  private static ObjectNode notebook() {
+    ObjectNode notebook = TestingApi.JSON.createObjectNode();
+    notebook.put("apiVersion", "weir.dev/v1alpha1").put("kind", "Notebook");
+    notebook.putObject("metadata").put("name", "edited");
+    ObjectNode spec = notebook.putObject("spec").put("title", "Edited");
+    spec.putObject("warehouseRef").put("name", "local");
+    spec.putArray("parameters")
+        .addObject()
+        .put("name", "since")
+        .put("type", "Date")
+        .put("default", "2001-01-02");
+    spec.putArray("cells");
+    return notebook;
+  }
+
+  private static void add(ObjectNode notebook, String name, String sql) {
+    ((ArrayNode) notebook.at("/spec/cells"))
+        .addObject()
+        .put("name", name)
+        .put("type", "Query")
+        .put("sql", sql);
+  }
+
+  private static HttpResponse<String> put(TestingApi api, ObjectNode notebook, long version) {
+    return TestingApi.send(
+        api.request(PATH)
+            .header("Content-Type", "application/json")
+            .header("If-Match", Long.toString(version))
+            .PUT(BodyPublishers.ofString(notebook.toString())));
+  }
+
+  @Test
+  void shouldRunACellThatReadsAnotherAndKeepWhatItGave() throws InterruptedException {
+    // Given a notebook of which one cell is still empty
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    admin.succeed("CREATE TABLE days (day DATE, PRIMARY KEY (day))");
+    admin.succeed("INSERT INTO days VALUES ('2001-01-01'), ('2001-01-02'), ('2001-01-03')");
+    ObjectNode notebook = notebook();
+    add(notebook, "new-days", "SELECT day FROM days -- all of them\nWHERE day >= $since;");
+    add(notebook, "count", "SELECT count(*) AS n FROM new_days");
+    add(notebook, "empty", "\n");
+    JsonNode stored = TestingApi.json(put(admin, notebook, 0));
+    assertThat(stored.path("editable").asBoolean()).isTrue();
+    assertThat(stored.at("/resource/status").has("lastError")).isFalse();
+
+    // When
+    JsonNode started = TestingApi.json(admin.post(PATH + "/cells/count/run", notebook.toString()));
+
+    // Then
+    assertThat(started.at("/values/since").asText()).isEqualTo("2001-01-02");
+    assertThat(started.path("reads").has("new-days")).isTrue();
+    JsonNode ended = admin.await(started.at("/query/id").asText());
+    assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
+    assertThat(ended.at("/origin/name").asText()).isEqualTo("default/edited");
+    JsonNode results = TestingApi.json(admin.get(PATH + "/results"));
+    while (results.isEmpty()) {
+      Thread.sleep(50);
+      results = TestingApi.json(admin.get(PATH + "/results"));
+    }
+    assertThat(results.at("/0/rows").toString()).isEqualTo("[[2]]");
+
+    // and who may not read the table sees no result, may run nothing and change nothing
+    TestingApi other = admin.asNewUser("proofreader", meta);
+    assertThat(TestingApi.json(other.get(PATH + "/results"))).isEmpty();
+    assertThat(TestingApi.json(other.get(PATH)).path("editable").asBoolean()).isFalse();
+    JsonNode refused =
+        other.await(
+            TestingApi.json(other.post(PATH + "/cells/new-days/run", notebook.toString()))
+                .at("/query/id")
+                .asText());
+    assertThat(refused.at("/error/code").asText()).isEqualTo("TABLE_NOT_FOUND");
+    assertThat(TestingApi.error(put(other, notebook, 1)).path("code").asText())
+        .isEqualTo("PERMISSION_DENIED");
+
+    // and of two who save, the second one is told
+    assertThat(TestingApi.error(put(admin, notebook, 0)).path("code").asText())
+        .isEqualTo("COMMIT_CONFLICT");
+    assertThat(admin.delete(PATH).statusCode()).isEqualTo(204);
+    assertThat(TestingApi.json(admin.get(PATH + "/results"))).isEmpty();
+  }
+
+  @Test
+  void shouldTakeAThousandCellsAndRefuseWhatIsTooMuch() {
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    ObjectNode notebook = notebook();
+    for (int i = 0; i < 1_000; i++) {
+      add(notebook, "cell" + i, "SELECT " + i);
+    }
+    String check = PATH + "/check";
+    assertThat(admin.post(check, notebook.toString()).statusCode()).isEqualTo(204);
+
+    add(notebook, "cell-too-many", "SELECT 1");
+    JsonNode cells = TestingApi.error(admin.post(check, notebook.toString()));
+    assertThat(cells.path("message").asText()).contains("spec.cells", "1000");
+
+    ObjectNode long5 = notebook();
+    add(long5, "long", "SELECT '" + "x".repeat(3_000_000) + "'");
+    JsonNode letters = TestingApi.error(admin.post(check, long5.toString()));
+    assertThat(letters.path("message").asText()).contains("spec.cells[0].sql", "100000");
+  }
+}

@@ -1,0 +1,157 @@
+package dev.weir.server.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.client.testing.TestingApi;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The files of reports and of dashboard downloads are complete. */
+@QuarkusTest
+@WithTestResource(TestingProcess.class)
+@Timeout(180)
+class ReportFilesIT {
+  private static final String DASHBOARD = "/api/v1/dashboards/parcels";
+  private static final String EAST = "{\"filters\": {\"depot\": {\"values\": [\"east\"]}}}";
+
+  @TestHTTPResource("/")
+  URI base;
+
+  @Inject LocalNode node;
+  private TestingApi admin;
+
+  @BeforeEach
+  void prepare() {
+    admin = new TestingApi(base, node.adminToken());
+    admin.succeed(
+        "CREATE TABLE IF NOT EXISTS parcels PRIMARY KEY (id) AS SELECT range AS id,"
+            + " if(range % 2 = 0, 'east', 'west') AS depot FROM range(25000)");
+    put(
+        DASHBOARD,
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "parcels"},
+         "spec": {"warehouseRef": {"name": "local"}, "title": "Parcels",
+          "filters": [{"name": "depot", "type": "Values",
+                       "targets": [{"table": "parcels", "column": "depot"}]}],
+          "charts": [{"name": "list", "type": "Table", "limit": 20,
+                      "sql": "SELECT id, depot FROM parcels ORDER BY id"}]}}
+        """);
+  }
+
+  private void put(String path, String json) {
+    HttpResponse<String> response =
+        TestingApi.send(
+            admin
+                .request(path)
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(json)));
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+  }
+
+  private byte[] report(String format, String content) {
+    put(
+        "/api/v1/reports/parcels",
+        """
+        {"apiVersion": "weir.dev/v1alpha1", "kind": "Report", "metadata": {"name": "parcels"},
+         "spec": {"warehouseRef": {"name": "local"}, "title": "Parcels", "suspend": true,
+          "schedule": {"cron": "0 7 1 1 *", "timeZone": "Asia/Tokyo"}, "format": "%s",
+          "content": %s, "recipients": [{"bucket": {"prefix": "reports/parcels"}}]}}
+        """
+            .formatted(format, content));
+    byte[] file = fetch(admin.request("/api/v1/reports/parcels/file"));
+    assertThat(admin.delete("/api/v1/reports/parcels").statusCode()).isEqualTo(204);
+    return file;
+  }
+
+  private static byte[] download(TestingApi api, String path, String body) {
+    return fetch(
+        api.request(DASHBOARD + path)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(body)));
+  }
+
+  private static byte[] fetch(HttpRequest.Builder request) {
+    HttpResponse<byte[]> response = TestingApi.send(request, BodyHandlers.ofByteArray());
+    assertThat(response.statusCode())
+        .as(() -> new String(response.body(), StandardCharsets.UTF_8))
+        .isEqualTo(200);
+    return response.body();
+  }
+
+  private static List<String> lines(byte[] csv) {
+    return new String(csv, StandardCharsets.UTF_8).lines().toList();
+  }
+
+  private static List<Row> sheet(byte[] workbook, String name) throws IOException {
+    try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(workbook))) {
+      return book.findSheet(name).orElseThrow().read();
+    }
+  }
+
+  private static String text(byte[] pdf) throws IOException {
+    try (PDDocument document = Loader.loadPDF(pdf)) {
+      return new PDFTextStripper().getText(document);
+    }
+  }
+
+  @Test
+  void shouldWriteAllRowsOfAReportInItsTimeZone() throws IOException {
+    String sql =
+        "SELECT range, TIMESTAMPTZ '2026-01-31 20:00:00+00' AS t, t::DATE FROM range(100001) ORDER BY 1";
+
+    assertThat(lines(report("Csv", "{\"sql\": \"" + sql + "\"}")))
+        .hasSize(100_002)
+        .endsWith("100000,2026-02-01 05:00:00+09,2026-02-01");
+    assertThat(sheet(report("Excel", "{\"dashboardRef\": {\"name\": \"parcels\"}}"), "list"))
+        .hasSize(25_001);
+  }
+
+  @Test
+  void shouldDownloadAllRowsOfAChartUnderItsFilters() throws IOException {
+    assertThat(lines(download(admin, "/charts/list/csv", EAST)))
+        .hasSize(12_501)
+        .endsWith("24998,east");
+    assertThat(sheet(download(admin, "/charts/list/excel", EAST), "list")).hasSize(12_501);
+
+    byte[] limited = download(admin, "/charts/list/excel", "{\"rowsMax\": 3}");
+    assertThat(sheet(limited, "list")).hasSize(4);
+    assertThat(sheet(limited, "Notes").getFirst().getCellText(0))
+        .isEqualTo("list: first 3 of 25,000 rows.");
+  }
+
+  @Test
+  void shouldLetAGuestDownloadTheRowsOfTheRole() throws IOException {
+    admin.succeed("CREATE ROLE west_depot");
+    admin.succeed("GRANT SELECT ON parcels TO ROLE west_depot");
+    String url =
+        TestingApi.json(
+                admin.post(
+                    DASHBOARD + "/guests",
+                    "{\"role\": \"west_depot\", \"sites\": [\"https://depot.example\"]}"))
+            .path("url")
+            .asText();
+    TestingApi guest = new TestingApi(base, url.substring(url.lastIndexOf('/') + 1));
+
+    assertThat(lines(download(guest, "/charts/list/csv", "{}"))).hasSize(25_001);
+    assertThat(text(download(guest, "/pdf", EAST))).contains("depot: east").doesNotContain("west");
+  }
+}

@@ -1,0 +1,528 @@
+package dev.weir.server.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.GreenMailUtil;
+import com.icegreen.greenmail.util.ServerSetup;
+import com.sun.net.httpserver.HttpServer;
+import dev.weir.client.testing.TestingApi;
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import jakarta.mail.BodyPart;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Reports from their YAML to a real mail server and a real web server on this machine. */
+@QuarkusTest
+@WithTestResource(TestingProcess.class)
+@Timeout(180)
+class ReportIT {
+  private static final String HEAD =
+      """
+      apiVersion: weir.dev/v1alpha1
+      kind: Report
+      metadata: { name: %s }
+      spec:
+        warehouseRef: { name: local }
+        title: %s
+        schedule: { cron: "0 7 1 1 *" }
+      """;
+
+  private static GreenMail mails;
+
+  @TestHTTPResource("/")
+  URI base;
+
+  @Inject LocalNode node;
+  @Inject ServerSettings settings;
+  @Inject MetaServiceBlockingStub meta;
+
+  /** At the address that the process was started with. */
+  @BeforeAll
+  static void startMailServer() {
+    URI server =
+        URI.create(
+            org.eclipse.microprofile.config.ConfigProvider.getConfig()
+                .getValue("weir.mail.server", String.class));
+    mails = new GreenMail(new ServerSetup(server.getPort(), server.getHost(), "smtp"));
+    mails.start();
+  }
+
+  @AfterAll
+  static void stopMailServer() {
+    mails.stop();
+  }
+
+  private void apply(TestingApi api, String yaml) {
+    HttpResponse<String> answer =
+        TestingApi.send(
+            api.request("/api/v1/resources")
+                .header("Content-Type", "application/yaml")
+                .PUT(BodyPublishers.ofString(yaml)));
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+  }
+
+  private TestingApi prepare() throws InterruptedException {
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    apply(
+        admin,
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Warehouse
+        metadata: { name: local }
+        spec: { profile: Development }
+        """);
+    admin.succeed(
+        "CREATE TABLE IF NOT EXISTS sent (id BIGINT, origin VARCHAR, delay DOUBLE, PRIMARY KEY (id))");
+    admin.succeed("DELETE FROM sent WHERE true");
+    admin.succeed("INSERT INTO sent VALUES (1, 'ORD', 10), (2, 'JFK', 50)");
+    return admin;
+  }
+
+  /** Somebody who sees the flights from Kennedy and no others. */
+  private void addReaderOfOneAirport(TestingApi admin, String user) throws InterruptedException {
+    String role = user.replaceAll("\\W.*", "s");
+    admin.succeed("CREATE USER \"" + user + "\"");
+    apply(
+        admin,
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: WarehouseRole
+        metadata: { name: %s }
+        spec:
+          warehouseRef: { name: local }
+          members: ["%s"]
+          grants: [{ object: default.sent, privileges: [Select], rowFilter: "origin = 'JFK'" }]
+        """
+            .formatted(role, user));
+    await(
+        admin,
+        "/api/v1/resources/wrole/" + role,
+        one -> one.path("phase").asText().equals("Ready"));
+  }
+
+  private static HttpResponse<String> awaitThumbnail(TestingApi api) throws InterruptedException {
+    HttpResponse<String> answer = api.get("/api/v1/dashboards/delays/thumbnail");
+    while (answer.statusCode() == 204) {
+      Thread.sleep(50);
+      answer = api.get("/api/v1/dashboards/delays/thumbnail");
+    }
+    return answer;
+  }
+
+  private static JsonNode await(TestingApi api, String path, Predicate<JsonNode> condition)
+      throws InterruptedException {
+    JsonNode answer = TestingApi.json(api.get(path));
+    while (!condition.test(answer)) {
+      Thread.sleep(50);
+      answer = TestingApi.json(api.get(path));
+    }
+    return answer;
+  }
+
+  /** Runs a report to the end of its job; its last run. */
+  private static JsonNode run(TestingApi api, String name) throws InterruptedException {
+    await(
+        api,
+        "/api/v1/resources/report/" + name,
+        report -> report.path("phase").asText().equals("Ready"));
+    String job =
+        TestingApi.json(api.post("/api/v1/reports/" + name + "/run", "{}")).path("id").asText();
+    await(
+        api, "/api/v1/jobs/" + job, one -> one.path("state").asText().matches("SUCCEEDED|FAILED"));
+    return TestingApi.json(api.get("/api/v1/reports/" + name)).at("/runs/0");
+  }
+
+  private static List<Message> mailsTo(String address) {
+    return Arrays.stream(mails.getReceivedMessages())
+        .filter(mail -> GreenMailUtil.getAddressList(recipients(mail)).equals(address))
+        .map(Message.class::cast)
+        .toList();
+  }
+
+  private static jakarta.mail.Address[] recipients(Message mail) {
+    try {
+      return mail.getAllRecipients();
+    } catch (MessagingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static byte[] attachment(Message mail) throws MessagingException, IOException {
+    BodyPart part = ((MimeMultipart) mail.getContent()).getBodyPart(1);
+    return part.getInputStream().readAllBytes();
+  }
+
+  @Test
+  void shouldSendEverybodyTheirOwnRows() throws Exception {
+    // Given somebody who sees the rows of one airport, and is known by the address
+    TestingApi admin = prepare();
+    addReaderOfOneAirport(admin, "bob@example.com");
+    apply(
+        admin,
+        HEAD.formatted("rows", "Rows & more")
+            + """
+                content: { sql: "SELECT origin, delay FROM sent ORDER BY id" }
+                format: Csv
+                recipients:
+                  - mail: { to: [all@example.com, bob@example.com, also@example.com] }
+                  - bucket: { prefix: reports/rows }
+              """);
+
+    // When
+    JsonNode run = run(admin, "rows");
+
+    // Then
+    assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
+    assertThat(run.path("sent").asInt()).isEqualTo(4);
+    Message all = mailsTo("all@example.com").getFirst();
+    Message bobs = mailsTo("bob@example.com").getFirst();
+    assertThat(all.getSubject()).isEqualTo("Rows & more");
+    assertThat(all.getHeader("Message-ID")[0]).contains(run.path("job").asText());
+    assertThat(new String(attachment(all), StandardCharsets.UTF_8)).contains("ORD,10", "JFK,50");
+    assertThat(new String(attachment(bobs), StandardCharsets.UTF_8))
+        .contains("JFK,50")
+        .doesNotContain("ORD");
+    assertThat(attachment(mailsTo("also@example.com").getFirst())).isEqualTo(attachment(all));
+    try (Stream<Path> files = Files.list(node.folder().objects().resolve("reports/rows"))) {
+      assertThat(files.toList())
+          .singleElement()
+          .satisfies(f -> assertThat(f).hasBinaryContent(attachment(all)));
+    }
+    assertThat(admin.get("/api/v1/resources/report").body()).contains("2 recipients; last run ");
+  }
+
+  @Test
+  void shouldSendARecipientOnlyRowsThatTheAuthorMayReadToo() throws Exception {
+    TestingAccess access =
+        new TestingAccess("author", prepare(), meta, node.metadata().coordination().jobs());
+    access.sql(
+        "CREATE USER \"boss@example.com\"",
+        "INSERT INTO # VALUES (2, 'both', 20), (3, 'author', 30)");
+    String role =
+        """
+        {"members": ["%s"], "grants": [{"object": "default.#", "privileges": ["Select"],
+          "rowFilter": "%s", "columnMasks": {"%s": "-1"}}]}""";
+    TestingAccess.ok(
+        access.tryPut(access.admin, "/api/v1/roles/#", role.formatted("#", "id >= 2", "pay")));
+    TestingAccess.ok(
+        access.tryPut(
+            access.admin,
+            "/api/v1/roles/boss",
+            role.formatted("boss@example.com", "id <= 2", "id")));
+    String spec =
+        TestingAccess.report(
+            "\"sql\": \"SELECT * FROM #\"", "\"mail\": {\"to\": [\"boss@example.com\"]}");
+
+    JsonNode job = access.runReport(access.put(access.user, "Report", "#", spec));
+
+    assertThat(job.path("state").asText()).as(job.toString()).isEqualTo("SUCCEEDED");
+    Message mail = mailsTo("boss@example.com").getFirst();
+    assertThat(new String(attachment(mail), StandardCharsets.UTF_8).lines().skip(1))
+        .containsExactly("-1,both,-1");
+    assertThat(((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString())
+        .contains("only rows that author may read too");
+  }
+
+  @Test
+  void shouldSendNoRowsToAMemberOfARoleWhoIsNoUser() throws Exception {
+    TestingApi admin = prepare();
+    apply(
+        admin,
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: WarehouseRole
+        metadata: { name: newcomers }
+        spec:
+          warehouseRef: { name: local }
+          members: ["new@example.com"]
+          grants: [{ object: default.sent, privileges: [Select], rowFilter: "origin = 'JFK'" }]
+        """);
+    await(
+        admin,
+        "/api/v1/resources/wrole/newcomers",
+        role -> role.path("phase").asText().equals("Ready"));
+    apply(
+        admin,
+        HEAD.formatted("newcomers", "For a newcomer")
+            + """
+                content: { sql: "SELECT origin FROM sent" }
+                format: Csv
+                recipients: [{ mail: { to: [new@example.com] } }]
+              """);
+
+    JsonNode run = run(admin, "newcomers");
+
+    assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("FAILED");
+    assertThat(run.path("message").asText()).contains("new@example.com");
+    assertThat(mailsTo("new@example.com")).isEmpty();
+  }
+
+  @Test
+  void shouldSendADashboardAsPdf() throws Exception {
+    // Given
+    TestingApi admin = prepare();
+    apply(
+        admin,
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Dashboard
+        metadata: { name: delays }
+        spec:
+          warehouseRef: { name: local }
+          title: Delays
+          filters: [{ name: origin, type: Values, targets: [{ table: sent, column: origin }] }]
+          charts:
+            - name: bars
+              type: Bar
+              sql: "SELECT origin, delay FROM sent ORDER BY id"
+              encoding: { x: origin, "y": [delay] }
+        """);
+    apply(
+        admin,
+        HEAD.formatted("delays", "Delays")
+            + """
+                content: { dashboardRef: { name: delays }, filters: { origin: JFK } }
+                recipients: [{ mail: { to: [pdf@example.com] } }]
+              """);
+
+    // When
+    JsonNode run = run(admin, "delays");
+
+    // Then
+    assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
+    Message mail = mailsTo("pdf@example.com").getFirst();
+    assertThat(new String(attachment(mail), 0, 5, StandardCharsets.US_ASCII)).isEqualTo("%PDF-");
+    assertThat(GreenMailUtil.getBody(mail)).contains("origin: JFK", "/d/delays?asof=", "&f.origin");
+    assertThat(admin.get("/api/v1/reports/delays/file").headers().firstValue("Content-Type"))
+        .contains("application/pdf");
+
+    // and its list shows it, to those who see all rows
+    assertThat(awaitThumbnail(admin).headers().firstValue("Content-Type")).contains("image/png");
+    addReaderOfOneAirport(admin, "carl");
+    TestingApi carl = new TestingApi(base, TestingApi.newToken("carl", meta).getToken());
+    assertThat(carl.get("/api/v1/dashboards/delays/thumbnail").statusCode()).isEqualTo(204);
+
+    // and says so once the dashboard is gone
+    TestingApi.send(admin.request("/api/v1/dashboards/delays").DELETE());
+    JsonNode without = run(admin, "delays");
+    assertThat(without.path("state").asText()).isEqualTo("FAILED");
+    assertThat(without.path("message").asText()).contains("There is no dashboard 'delays'");
+  }
+
+  @Test
+  void shouldShowTheTextsTablesAndChartsOfANotebook() throws Exception {
+    // Given a notebook that also changes data
+    TestingApi admin = prepare();
+    apply(
+        admin,
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Notebook
+        metadata: { name: why }
+        spec:
+          warehouseRef: { name: local }
+          title: Why
+          parameters: [{ name: least, type: Number, default: "0" }]
+          cells:
+            - { name: intro, type: Text, text: "Delays **travel**." }
+            - { name: change, type: Query, sql: "DELETE FROM sent WHERE true" }
+            - { name: late, type: Query, sql: "SELECT origin, delay FROM sent WHERE delay > $least" }
+            - { name: count, type: Query, sql: "SELECT count(*) AS airports FROM late" }
+            - name: bars
+              type: Chart
+              chart: { query: late, title: By airport, type: Bar, encoding: { x: origin, "y": [delay] } }
+        """);
+    apply(
+        admin,
+        HEAD.formatted("why", "Why so late")
+            + """
+                content: { notebookRef: { name: why }, filters: { least: "20" } }
+                format: Html
+                recipients: [{ mail: { to: [why@example.com] } }]
+              """);
+
+    // When
+    JsonNode run = run(admin, "why");
+
+    // Then
+    assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
+    Message mail = mailsTo("why@example.com").getFirst();
+    assertThat(GreenMailUtil.getBody(mail)).contains("least: 20", "/n/why");
+    assertThat(new String(attachment(mail), StandardCharsets.UTF_8))
+        .contains("Delays travel.", "By airport", ">JFK</text>", ">airports</text>", ">1</text>")
+        .doesNotContain(">ORD</text>", "could not be rendered");
+    assertThat(admin.get("/api/v1/catalog/default/sent/sample").body()).contains("ORD");
+  }
+
+  @Test
+  void shouldTellAServiceWhenAFigureBecomesTooHigh() throws Exception {
+    // Given
+    TestingApi admin = prepare();
+    BlockingQueue<String> posted = new LinkedBlockingQueue<>();
+    HttpServer service =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    service.createContext(
+        "/",
+        exchange -> {
+          posted.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    service.start();
+    try {
+      Path secret = Files.createDirectories(settings.data().resolve("secrets/chat")).resolve("url");
+      Files.writeString(secret, "http://127.0.0.1:" + service.getAddress().getPort() + "/secret\n");
+      apply(
+          admin,
+          """
+          apiVersion: weir.dev/v1alpha1
+          kind: Report
+          metadata: { name: too-late }
+          spec:
+            warehouseRef: { name: local }
+            title: Too late
+            after: [sent]
+            condition: { sql: "SELECT avg(delay) FROM sent", operator: Above, threshold: 60 }
+            content: { sql: SELECT * FROM sent }
+            recipients: [{ webhook: { type: Slack, urlSecretRef: { name: chat, key: url } } }]
+          """);
+      JsonNode quiet =
+          await(admin, "/api/v1/reports/too-late", one -> one.at("/runs/0").isObject());
+      assertThat(quiet.at("/runs/0/state").asText()).isEqualTo("QUIET");
+      assertThat(posted).isEmpty();
+
+      // When
+      admin.succeed("INSERT INTO sent VALUES (3, 'ORD', 300)");
+
+      // Then
+      assertThat(posted.take())
+          .contains("*Too late*", "120, above 60", "|Open>", "```id  origin  delay\\n");
+
+      // and not again while it stays too high
+      admin.succeed("INSERT INTO sent VALUES (4, 'ORD', 300)");
+      JsonNode still =
+          await(admin, "/api/v1/reports/too-late", one -> one.path("runs").size() == 3);
+      assertThat(still.at("/runs/0/state").asText()).isEqualTo("QUIET");
+      assertThat(still.at("/runs/0/alerting").asBoolean()).isTrue();
+      assertThat(still.toString()).doesNotContain("/secret");
+    } finally {
+      service.stop(0);
+    }
+  }
+
+  @Test
+  void shouldRetryOnlyTheRecipientThatIsThrottled() throws Exception {
+    // Given a service that throttles its first request
+    TestingApi admin = prepare();
+    List<String> keys = new CopyOnWriteArrayList<>();
+    HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    service.createContext(
+        "/",
+        exchange -> {
+          keys.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+          exchange.getResponseHeaders().add("Retry-After", "1");
+          exchange.sendResponseHeaders(keys.size() == 1 ? 429 : 204, -1);
+          exchange.close();
+        });
+    service.start();
+    try {
+      apply(
+          admin,
+          HEAD.formatted("throttled", "Throttled")
+              + """
+                  content: { sql: SELECT * FROM sent }
+                  recipients:
+                    - webhook: { url: "http://127.0.0.1:%d/" }
+                    - mail: { to: [once@example.com] }
+                  failuresTo: calm@example.com
+                """
+                  .formatted(service.getAddress().getPort()));
+
+      // When
+      JsonNode run = run(admin, "throttled");
+
+      // Then
+      assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
+      assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
+      assertThat(mailsTo("once@example.com")).hasSize(1);
+      assertThat(mailsTo("calm@example.com")).isEmpty();
+      String job = keys.getFirst().substring(0, keys.getFirst().indexOf('.'));
+      assertThat(TestingApi.json(admin.get("/api/v1/jobs/" + job)).path("attempt").asInt())
+          .isEqualTo(1);
+    } finally {
+      service.stop(0);
+    }
+  }
+
+  @Test
+  void shouldSayWhatIsWrongAndTellWhoIsToKnow() throws Exception {
+    // Given a secret that nobody has
+    TestingApi admin = prepare();
+    apply(
+        admin,
+        HEAD.formatted("broken", "Broken")
+            + """
+                content: { sql: SELECT * FROM sent }
+                recipients:
+                  - webhook: { urlSecretRef: { name: nobodys, key: url } }
+                  - mail: { to: [still@example.com] }
+                failuresTo: owner@example.com
+              """);
+
+    // When
+    JsonNode run = run(admin, "broken");
+
+    // Then
+    assertThat(run.path("state").asText()).isEqualTo("FAILED");
+    assertThat(run.path("message").asText()).contains("1 of 2 did not get it", "\"nobodys\"");
+    assertThat(mailsTo("still@example.com")).hasSize(1);
+    assertThat(mailsTo("owner@example.com").getFirst().getSubject()).isEqualTo("Failed: Broken");
+
+    // and what makes no sense is refused by its field
+    JsonNode refused =
+        TestingApi.error(
+            TestingApi.send(
+                admin
+                    .request("/api/v1/reports/wrong")
+                    .header("Content-Type", "application/json")
+                    .PUT(
+                        BodyPublishers.ofString(
+                            """
+                            {"apiVersion": "weir.dev/v1alpha1", "kind": "Report",
+                             "metadata": {"name": "wrong"},
+                             "spec": {"warehouseRef": {"name": "local"}, "title": "W",
+                              "after": ["sent"], "content": {"dashboardRef": {"name": "gone"}},
+                              "recipients": [{"mail": {"to": ["no address"]}},
+                                             {"bucket": {"prefix": "tables/x"}}]}}"""))));
+    assertThat(refused.path("message").asText() + refused.path("hint").asText())
+        .contains("no mail address", "reports/", "gone");
+  }
+}

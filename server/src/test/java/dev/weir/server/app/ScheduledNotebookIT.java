@@ -1,0 +1,137 @@
+package dev.weir.server.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A notebook that runs by itself, from its YAML to its results. */
+@QuarkusTest
+@WithTestResource(TestingProcess.class)
+@Timeout(180)
+class ScheduledNotebookIT {
+  private static final String WAREHOUSE =
+      """
+      apiVersion: weir.dev/v1alpha1
+      kind: Warehouse
+      metadata: { name: local }
+      spec: { profile: Development }
+      """;
+
+  private static final String NOTEBOOK =
+      """
+      apiVersion: weir.dev/v1alpha1
+      kind: Notebook
+      metadata: { name: watcher }
+      spec:
+        warehouseRef: { name: local }
+        title: Watcher
+        schedule: { cron: "0 7 1 1 *" }
+        after: [watched]
+        parameters: [{ name: least, type: Number, default: "1" }]
+        cells:
+          - { name: why, type: Text, text: Why }
+          - { name: rows, type: Query, sql: "SELECT min(id) AS first FROM watched WHERE id >= $least" }
+          - { name: broken, type: Query, sql: "SELECT nothing FROM watched" }
+      """;
+
+  @TestHTTPResource("/")
+  URI base;
+
+  @Inject LocalNode node;
+  @Inject MetaServiceBlockingStub meta;
+
+  private static HttpResponse<String> apply(TestingApi api, String yaml) {
+    return TestingApi.send(
+        api.request("/api/v1/resources")
+            .header("Content-Type", "application/yaml")
+            .PUT(BodyPublishers.ofString(yaml)));
+  }
+
+  @Test
+  void shouldRunWhenItsTableChangesAndKeepTheResults() throws InterruptedException {
+    // Given
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    admin.succeed("CREATE TABLE watched (id BIGINT, PRIMARY KEY (id))");
+    assertThat(apply(admin, WAREHOUSE).statusCode()).isEqualTo(200);
+    assertThat(apply(admin, NOTEBOOK).statusCode()).isEqualTo(200);
+    await(admin, "/api/v1/resources/notebook/watcher", nb -> !nb.at("/status/url").isMissingNode());
+
+    // When rows come, until the scheduler has seen the table before and after
+    JsonNode notebook = null;
+    for (int id = 1; notebook == null; id++) {
+      admin.succeed("INSERT INTO watched VALUES (" + id + ")");
+      JsonNode now =
+          TestingApi.json(admin.get("/api/v1/resources/notebook/watcher")).path("status");
+      notebook = now.has("lastRunTime") ? now : null;
+    }
+
+    // Then its resource says when it ran and runs, and what went wrong
+    assertThat(notebook.path("nextRunTime").asText()).endsWith("-01-01T07:00:00Z");
+    assertThat(notebook.path("lastRunState").asText()).isEqualTo("Failed");
+    assertThat(notebook.path("lastError").asText()).contains("Cell \"broken\"", "nothing");
+    assertThat(admin.get("/api/v1/resources/notebook").body())
+        .containsPattern("3 cells; last run [^ ]+Z failed; next run [^ ]+; error: Cell")
+        .contains("RunFailed");
+    assertThat(notebook.path("conditions"))
+        .filteredOn(condition -> condition.path("type").asText().equals("Degraded"))
+        .map(condition -> condition.path("status").asText())
+        .containsExactly("True");
+
+    // and its results are kept with what they were read from, for those who may read it
+    JsonNode run = TestingApi.json(admin.get("/api/v1/notebooks/watcher/run"));
+    JsonNode cell = run.at("/cells/0");
+    assertThat(cell.path("rows").toString()).isEqualTo("[[1]]");
+    assertThat(cell.at("/status/origin/part").asText()).isEqualTo("rows");
+    assertThat(cell.at("/status/stats/tables/0/committedEpochMillis").asLong()).isPositive();
+    assertThat(run.at("/cells/1/rows").isNull()).isTrue();
+    TestingApi other = admin.asNewUser("uninvited", meta);
+    assertThat(TestingApi.json(other.get("/api/v1/notebooks/watcher/run")).path("cells")).isEmpty();
+
+    // and the job that did it is there for its owner
+    String job = run.path("job").asText();
+    JsonNode failed =
+        await(admin, "/api/v1/jobs/" + job, j -> j.path("state").asText().equals("FAILED"));
+    assertThat(failed.path("subject").asText()).isEqualTo("Notebook default/watcher");
+    assertThat(other.get("/api/v1/jobs/" + job).statusCode()).isEqualTo(404);
+    assertThat(TestingApi.json(other.get("/api/v1/jobs"))).isEmpty();
+    JsonNode again = TestingApi.json(admin.post("/api/v1/jobs/" + job + "/retry", "{}"));
+    assertThat(again.path("state").asText()).isEqualTo("QUEUED");
+    await(admin, "/api/v1/jobs/" + job, j -> j.path("state").asText().equals("FAILED"));
+    assertThat(admin.delete("/api/v1/resources/notebook/watcher").statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldRefuseNonsenseByItsField() {
+    TestingApi admin = new TestingApi(base, node.adminToken());
+
+    JsonNode hour = TestingApi.error(apply(admin, NOTEBOOK.replace("0 7 1 1 *", "0 25 * * *")));
+    assertThat(hour.path("message").asText()).contains("spec.schedule.cron", "hour \"25\"");
+
+    JsonNode text =
+        TestingApi.error(
+            apply(admin, NOTEBOOK.replace("{ cron: \"0 7 1 1 *\" }", "\"*/1 * * * *\"")));
+    assertThat(text.toString()).contains("spec.schedule", "write {cron: ");
+  }
+
+  private static JsonNode await(TestingApi api, String path, Predicate<JsonNode> condition)
+      throws InterruptedException {
+    JsonNode answer = TestingApi.json(api.get(path));
+    while (!condition.test(answer)) {
+      Thread.sleep(50);
+      answer = TestingApi.json(api.get(path));
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,313 @@
+package dev.weir.server.cluster;
+
+import static dev.weir.server.cluster.TestingCluster.await;
+import static dev.weir.server.cluster.TestingCluster.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.ComputeNode;
+import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.gateway.EngineGateway;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The limits of ComputeClusters, as stored in meta, on a gateway with compute nodes and in
+ * standalone mode.
+ */
+@Timeout(60)
+class ClusterLimitsIT {
+  private static final String ENDLESS =
+      "SELECT count(*) FROM range(1000000000000000) WHERE hash(range) = 1";
+
+  /** Needs over 100 MB, and can spill. */
+  private static final String GROUPS =
+      "SELECT count(*) FROM (SELECT hash(range), count(*) FROM range(6000000) GROUP BY 1)";
+
+  /** Needs about 60 MB, and cannot spill. */
+  private static final String LIST = "SELECT len(list(range)) FROM range(4000000)";
+
+  @TempDir static Path root;
+  private static TestingCluster cluster;
+  private static final List<ComputeNode> NODES = new ArrayList<>();
+
+  enum Mode {
+    CLUSTER,
+    STANDALONE;
+
+    EngineGateway gateway() {
+      return this == CLUSTER ? cluster.gateway().gateway() : cluster.single().gateway();
+    }
+
+    ClusterDirectory.Cluster state(String name) {
+      return (this == CLUSTER ? cluster.gateway().clusters() : cluster.single().clusters())
+          .stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    }
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = new TestingCluster(root);
+    NODES.add(cluster.compute("one"));
+    NODES.add(cluster.computeOf("small", "two"));
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    NODES.forEach(ComputeNode::close);
+    cluster.close();
+  }
+
+  private static WarehouseSettings.Builder settings(
+      UnaryOperator<ClusterDefinition.Builder> small) {
+    return WarehouseSettings.newBuilder()
+        .setDefaultCluster("default")
+        .addClusters(TestingCluster.definition("default"))
+        .addClusters(small.apply(TestingCluster.definition("small")));
+  }
+
+  private static void limit(UnaryOperator<ClusterDefinition.Builder> small)
+      throws InterruptedException {
+    cluster.store(settings(small).build());
+  }
+
+  private static QueryRequest request(String name, String sql, long rowsMax, boolean cache) {
+    return new QueryRequest(
+        TestingCluster.ADMIN,
+        sql,
+        List.of(),
+        List.of(),
+        null,
+        Origin.of(Origin.Kind.CONSOLE),
+        name,
+        null,
+        0,
+        rowsMax,
+        cache);
+  }
+
+  private static QueryRequest on(String name, String sql) {
+    return request(name, sql, 0, false);
+  }
+
+  private static void assertFails(ThrowingCallable call, ErrorCode code, String... texts) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> {
+              assertThat(e.getMessage() + " " + e.hint()).contains(texts);
+              assertThat(e.code()).isEqualTo(code);
+            });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldStopAStatementAtTheTimeoutOfItsCluster(Mode mode) throws Exception {
+    limit(small -> small.setStatementTimeoutMillis(300));
+
+    assertFails(
+        () -> mode.gateway().run(on("small", ENDLESS)),
+        ErrorCode.DEADLINE_EXCEEDED,
+        "0.3s",
+        "spec.limits.statementTimeout of ComputeCluster small");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldFailInsteadOfTruncatingAResultAlsoWhenItIsCached(Mode mode) throws Exception {
+    // Given a result that the default cluster has cached
+    limit(small -> small.setResultRowsMax(10));
+    EngineGateway gateway = mode.gateway();
+    String eleven = "SELECT * FROM range(11)";
+    gateway.run(request("default", eleven, 0, true));
+    assertThat(gateway.run(request("default", eleven, 0, true)).status().stats().cacheHit())
+        .isTrue();
+
+    // Then
+    for (QueryRequest request :
+        List.of(
+            request("small", eleven, 0, true),
+            on("small", eleven),
+            request("small", eleven, 100, false))) {
+      assertFails(
+          () -> gateway.run(request),
+          ErrorCode.RESULT_TOO_LARGE,
+          "spec.limits.resultRowsMax of ComputeCluster small");
+    }
+    assertThat(gateway.run(on("small", "SELECT * FROM range(10)")).status().stats().rowsReturned())
+        .isEqualTo(10);
+    assertThat(gateway.run(request("small", eleven, 10, false)).status().stats().truncated())
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldQueueAndRefuseByTheLimitsOfTheClusterAndApplyARaisedLimit(Mode mode) throws Exception {
+    // Given one query that runs and one that waits
+    limit(small -> small.setConcurrentQueriesMax(1).setQueueMax(1));
+    EngineGateway gateway = mode.gateway();
+    QueryHandle running = gateway.submit(on("small", ENDLESS));
+    try {
+      await(() -> running.status().state() == QueryState.RUNNING);
+      QueryHandle queued = gateway.submit(on("small", "SELECT 1"));
+      await(() -> mode.state("small").queued() == 1);
+
+      // Then the next is refused, but not on another cluster
+      assertFails(
+          () -> gateway.run(on("small", "SELECT 2")),
+          ErrorCode.QUEUE_FULL,
+          "spec.limits.queueMax of ComputeCluster small");
+      assertThat(json(gateway.run(on("default", "SELECT 3")))).contains("3");
+
+      // When
+      limit(small -> small.setConcurrentQueriesMax(2).setQueueMax(1));
+
+      // Then
+      assertThat(queued.await().state()).isEqualTo(QueryState.SUCCEEDED);
+      assertThat(running.status().state()).isEqualTo(QueryState.RUNNING);
+    } finally {
+      running.cancel();
+      await(() -> mode.state("small").running() == 0);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldRunMoreQueriesAtOnceThanTheNodeWasStartedWith(Mode mode) throws Exception {
+    int count = TestingCluster.RUNNING_MAX + 1;
+    limit(small -> small.setConcurrentQueriesMax(count));
+    List<QueryHandle> queries = new ArrayList<>();
+    try {
+      for (int i = 0; i < count; i++) {
+        queries.add(mode.gateway().submit(on("small", ENDLESS)));
+      }
+
+      await(() -> queries.stream().allMatch(query -> query.status().state() == QueryState.RUNNING));
+      assertThat(mode.state("small").running()).isEqualTo(count);
+    } finally {
+      queries.forEach(QueryHandle::cancel);
+      await(() -> mode.state("small").running() == 0 && NODES.getLast().running() == 0);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldLimitMemoryAndSpill(Mode mode) throws Exception {
+    EngineGateway gateway = mode.gateway();
+
+    limit(small -> small.setMemoryBytes(64L << 20).setSpillBytes(1L << 20));
+    assertFails(
+        () -> gateway.run(on("small", GROUPS)),
+        ErrorCode.OUT_OF_MEMORY,
+        "spec.limits.spill of ComputeCluster small is 1Mi");
+    assertThat(json(gateway.run(on("default", GROUPS)))).contains("6000000");
+
+    limit(small -> small.setMemoryBytes(64L << 20).setSpillBytes(1L << 30));
+    assertThat(json(gateway.run(on("small", GROUPS)))).contains("6000000");
+
+    limit(small -> small.setMemoryBytes(16L << 20));
+    assertFails(
+        () -> gateway.run(on("small", LIST)),
+        ErrorCode.OUT_OF_MEMORY,
+        "spec.limits.memory of ComputeCluster small is 16Mi");
+
+    limit(small -> small);
+    assertThat(json(gateway.run(on("small", LIST)))).contains("4000000");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldResizeTheResultCache(Mode mode) throws Exception {
+    QueryRequest large = request(null, "SELECT range, '" + mode + "' FROM range(5000)", 0, true);
+    QueryRequest tiny = request(null, "SELECT '" + mode + "'", 0, true);
+
+    cluster.store(settings(small -> small).setResultCacheBytesMax(10_000).build());
+    assertThat(isCached(mode, large)).isFalse();
+    assertThat(isCached(mode, tiny)).isTrue();
+
+    cluster.store(settings(small -> small).setResultCacheBytesMax(1_000_000).build());
+    assertThat(isCached(mode, large)).isTrue();
+
+    cluster.store(settings(small -> small).setResultCacheBytesMax(0).build());
+    assertThat(isCached(mode, tiny)).isFalse();
+  }
+
+  private static boolean isCached(Mode mode, QueryRequest request) {
+    mode.gateway().run(request);
+    return mode.gateway().run(request).status().stats().cacheHit();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldKnowNewClustersAndForgetDeletedOnes(Mode mode) throws Exception {
+    EngineGateway gateway = mode.gateway();
+    limit(small -> small);
+    assertFails(
+        () -> gateway.run(on("ad-hoc", "SELECT 1")),
+        ErrorCode.BAD_REQUEST,
+        "there is no cluster ad-hoc",
+        "default, small");
+
+    // When it is created, without any node
+    cluster.store(
+        settings(small -> small).addClusters(TestingCluster.definition("ad-hoc")).build());
+
+    // Then
+    assertThat(json(gateway.run(on(null, "USE CLUSTER 'ad-hoc'")))).contains("ad-hoc");
+    assertThat(mode.state("ad-hoc").state())
+        .isEqualTo(mode == Mode.CLUSTER ? "Suspended" : "Running");
+
+    // When it is deleted
+    limit(small -> small);
+
+    // Then a session can only leave it
+    assertFails(() -> gateway.run(on("ad-hoc", "SELECT 1")), ErrorCode.BAD_REQUEST, "no cluster");
+    assertThat(json(gateway.run(on("ad-hoc", "SET cluster = SMALL")))).contains("small");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldApplyTheLimitsOfTheDefaultClusterUnderEveryName(Mode mode) throws Exception {
+    cluster.store(
+        WarehouseSettings.newBuilder()
+            .setDefaultCluster("small")
+            .addClusters(TestingCluster.definition("small").setResultRowsMax(1))
+            .build());
+
+    for (String name : new String[] {null, "default"}) {
+      assertFails(
+          () -> mode.gateway().run(on(name, "SELECT * FROM range(2)")),
+          ErrorCode.RESULT_TOO_LARGE,
+          "ComputeCluster small");
+    }
+  }
+
+  @Test
+  void shouldRefuseUseClusterWithoutASession() {
+    QueryRequest request =
+        QueryRequest.of(TestingCluster.ADMIN, "USE CLUSTER default", Origin.of(Origin.Kind.REST));
+
+    assertFails(
+        () -> Mode.CLUSTER.gateway().run(request),
+        ErrorCode.STATEMENT_NOT_SUPPORTED,
+        "field 'cluster'");
+  }
+}

@@ -1,0 +1,166 @@
+package dev.weir.server.cluster;
+
+import static dev.weir.server.cluster.TestingCluster.await;
+import static dev.weir.server.cluster.TestingCluster.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.meta.v1.ComputeNode;
+import dev.weir.contracts.meta.v1.ListNodesRequest;
+import dev.weir.engine.gateway.remote.OwnTables;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes under steady load: one is killed, another one comes. */
+@Tag("long")
+@Timeout(300)
+class ClusterLoadIT {
+  private static final int PER_SECOND = 50;
+  private static final int TABLES = 12;
+  private static final int ROWS = 20_000;
+
+  /** A slow machine gets fewer queries a second rather than a queue that overflows. */
+  private static final int AT_ONCE_MAX = 40;
+
+  private static final int SECONDS_BETWEEN = 3;
+  private static final double KEPT_MIN = 0.6;
+
+  @TempDir Path root;
+  private TestingCluster cluster;
+  private final List<Process> processes = new ArrayList<>();
+  private final AtomicInteger asked = new AtomicInteger();
+  private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
+
+  @BeforeEach
+  void start() throws Exception {
+    cluster = new TestingCluster(root);
+    for (int table = 0; table < TABLES; table++) {
+      cluster.run(
+          "CREATE TABLE t%d PRIMARY KEY (id) AS SELECT range AS id, range * %d AS n FROM range(%d)"
+              .formatted(table, table, ROWS));
+    }
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    processes.forEach(Process::destroyForcibly);
+    cluster.close();
+  }
+
+  private Process node(String id) throws Exception {
+    Process process = cluster.process(id);
+    processes.add(process);
+    await(() -> nodes().stream().anyMatch(node -> node.getId().equals(id)));
+    return process;
+  }
+
+  private List<ComputeNode> nodes() {
+    return cluster
+        .meta()
+        .listNodes(ListNodesRequest.newBuilder().setCluster("default").build())
+        .getNodesList();
+  }
+
+  /** Asks what has an answer of its own each time, and remembers what went wrong. */
+  private void ask(int number) {
+    Random random = new Random(number);
+    int table = random.nextInt(TABLES);
+    long rows = 1 + random.nextInt(ROWS);
+    String sql = "SELECT count(*), sum(n)::BIGINT FROM t%d WHERE id < %d".formatted(table, rows);
+    String right = "[[%d,%d]]".formatted(rows, table * rows * (rows - 1) / 2);
+    try {
+      String answer = json(cluster.run(sql));
+      if (!answer.equals(right)) {
+        wrong.add(sql + " -> " + answer + ", not " + right);
+      }
+    } catch (RuntimeException failure) {
+      wrong.add(sql + " -> " + failure);
+    }
+    asked.incrementAndGet();
+  }
+
+  /** Which node has which of a thousand tables while there is little to do. */
+  private Map<String, String> owners() {
+    Map<String, String> owners = new HashMap<>();
+    for (ComputeNode node : nodes()) {
+      Predicate<String> own =
+          new OwnTables(cluster.meta(), "default", node.getHost() + ":" + node.getPort()).get();
+      IntStream.range(0, 1_000)
+          .mapToObj(number -> "table-" + number)
+          .filter(own)
+          .forEach(table -> owners.put(table, node.getId()));
+    }
+    return owners;
+  }
+
+  private double kept(Map<String, String> before) {
+    Map<String, String> now = owners();
+    return before.keySet().stream()
+            .filter(table -> before.get(table).equals(now.get(table)))
+            .count()
+        / (double) before.size();
+  }
+
+  @Test
+  void shouldAnswerEverythingAndKeepMostTablesWhereTheyAre() throws Exception {
+    Process killed = node("a");
+    node("b");
+    node("c");
+    Map<String, String> before = owners();
+    Thread load = Thread.ofPlatform().start(this::load);
+
+    TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
+    killed.destroyForcibly().waitFor();
+    TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
+    node("d");
+    // When the dead one's lease has ended, the new one has its tables.
+    await(() -> nodes().size() == 3 && kept(before) >= KEPT_MIN);
+    double kept = kept(before);
+    load.interrupt();
+    load.join();
+
+    System.out.printf(
+        "FIGURE 3 nodes, one killed, one added: %d queries, %d wrong or failed, %.0f %% of tables"
+            + " kept their node%n",
+        asked.get(), wrong.size(), 100 * kept);
+    assertThat(wrong).isEmpty();
+    assertThat(asked).hasPositiveValue();
+  }
+
+  /** Until it is interrupted; then it waits for what it has asked. */
+  private void load() {
+    Semaphore places = new Semaphore(AT_ONCE_MAX);
+    try (ExecutorService clients = Executors.newCachedThreadPool()) {
+      for (int number = 0; !Thread.currentThread().isInterrupted(); number++) {
+        int query = number;
+        places.acquire();
+        clients.execute(
+            () -> {
+              ask(query);
+              places.release();
+            });
+        TimeUnit.MILLISECONDS.sleep(1_000 / PER_SECOND);
+      }
+    } catch (InterruptedException done) {
+      // Closing the clients waits for them.
+    }
+  }
+}

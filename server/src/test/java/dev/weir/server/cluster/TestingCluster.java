@@ -1,0 +1,300 @@
+package dev.weir.server.cluster;
+
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.config.ComputeConfig;
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.ComputeNode;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.GatewayNode;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.command.DataStatements;
+import dev.weir.engine.command.Statements;
+import dev.weir.engine.federation.Connections;
+import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.gateway.remote.NodeAccess;
+import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.meta.MetaNode;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import dev.weir.storage.s3.S3ObjectStore;
+import dev.weir.storage.s3.TestingS3Server;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.prometheus.client.CollectorRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.apache.iceberg.io.FileIO;
+import org.duckdb.DuckDBDriver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bucket, meta, a gateway and as many compute nodes as a test starts, which reach one another by
+ * ports as pods do; and one process that does all by itself, to compare with.
+ */
+final class TestingCluster implements AutoCloseable {
+  static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  static final String TOKEN = "token-of-the-components-of-a-test";
+  static final int RUNNING_MAX = 4;
+  private static final int THREADS = 2;
+  private static final long MEMORY = 256L << 20;
+
+  static {
+    // After a test of the whole process DriverManager knows the driver of that test's loader only.
+    DuckDBDriver unused = new DuckDBDriver();
+  }
+
+  private final Path root;
+  private final TestingS3Server server;
+  private final StorageConfig.S3 bucket;
+  private final ObjectStore store;
+  private final FileIO io;
+  private final MetaNode meta;
+  private final ManagedChannel channel;
+  private @Nullable EngineNode single;
+  private final GatewayNode gateway;
+  private final CollectorRegistry metrics = new CollectorRegistry();
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+  TestingCluster(Path root) throws Exception {
+    this.root = root;
+    server = keep(TestingS3Server.start());
+    bucket = server.createBucket("warehouse", "house");
+    store = keep(S3ObjectStore.open(bucket, TestingS3Server.ENVIRONMENT));
+    io = new ObjectStoreFileIO(store);
+    MetaConfig laptop =
+        MetaConfig.single(root.resolve("meta"), MetaConfig.Bootstrap.standard("weir_test-admin"));
+    meta =
+        keep(
+            MetaNode.start(
+                new MetaConfig(
+                    laptop.self(),
+                    null,
+                    laptop.founders(),
+                    laptop.dataFolder(),
+                    laptop.warehouseFolder(),
+                    new MetaConfig.Listen("127.0.0.1", 0),
+                    laptop.snapshotEveryEntries(),
+                    laptop.writeTimeoutMillis(),
+                    laptop.readTimeoutMillis(),
+                    laptop.diskReserveBytes(),
+                    laptop.bootstrap()),
+                store));
+    channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", meta.grpcPort().orElseThrow())
+            .usePlaintext()
+            .build();
+    keep(channel::shutdownNow);
+    gateway =
+        keep(
+            GatewayNode.start(
+                config("gateway"),
+                surroundings("gateway", metrics),
+                NodeAccess.plaintext(PartToken.of(TOKEN)),
+                name -> name.equals("other")));
+  }
+
+  private <T extends AutoCloseable> T keep(T part) {
+    opened.push(part);
+    return part;
+  }
+
+  private EngineConfig config(String name) {
+    return config(root.resolve(name));
+  }
+
+  /** Without anything hot, so that what a query counts does not depend on those before it. */
+  static EngineConfig config(Path folder) {
+    EngineConfig defaults = EngineConfig.defaults(folder, THREADS, MEMORY);
+    return defaults
+        .withCaches(defaults.caches().withHotBytesMax(0))
+        .withAdmission(new EngineConfig.Admission(RUNNING_MAX, 50, 120_000));
+  }
+
+  private EngineNode.Surroundings surroundings(String name, CollectorRegistry registry) {
+    return new EngineNode.Surroundings(
+        store, io, meta(), sessions -> commands(name, sessions), finished -> {}, registry);
+  }
+
+  private CommandRunner commands(String name, SessionOpener sessions) {
+    MetaCalls calls = new MetaCalls(meta());
+    Catalogs catalogs = caller -> meta.catalog(caller.tenant());
+    try {
+      DataStatements data =
+          keep(
+              DataStatements.open(
+                  WriteConfig.defaults(root.resolve(name), THREADS, MEMORY),
+                  store,
+                  catalogs,
+                  new TableAccess(calls),
+                  sessions,
+                  UploadFolder.open(root.resolve(name + "-uploads"), 1L << 30, 0)));
+      return new Statements(
+          data,
+          catalogs,
+          calls,
+          sessions,
+          List::of,
+          caller -> List.of(),
+          new Connections(store),
+          new OutsideDatabases(root.resolve("secrets")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  MetaServiceBlockingStub meta() {
+    return MetaServiceGrpc.newBlockingStub(channel);
+  }
+
+  /** Where MetaService is reached. */
+  int metaPort() {
+    return meta.grpcPort().orElseThrow();
+  }
+
+  /** The bucket of all data. */
+  StorageConfig.S3 bucket() {
+    return bucket;
+  }
+
+  ObjectStore store() {
+    return store;
+  }
+
+  /** Everything in one process, started when it is first asked for. */
+  EngineNode single() {
+    if (single == null) {
+      single =
+          keep(EngineNode.start(config("single"), surroundings("single", new CollectorRegistry())));
+    }
+    return single;
+  }
+
+  GatewayNode gateway() {
+    return gateway;
+  }
+
+  CollectorRegistry metrics() {
+    return metrics;
+  }
+
+  /** A compute node of the default cluster. The caller closes it. */
+  ComputeNode compute(String id) {
+    return compute(id, TOKEN);
+  }
+
+  ComputeNode compute(String id, String token) {
+    return compute(id, token, new CollectorRegistry());
+  }
+
+  ComputeNode compute(String id, String token, CollectorRegistry registry) {
+    return compute(computeConfig(id), token, registry);
+  }
+
+  ComputeNode compute(ComputeConfig compute, String token, CollectorRegistry registry) {
+    return ComputeNode.start(
+        config("compute-" + compute.nodeId()),
+        compute,
+        new ComputeNode.Surroundings(store, io, meta(), PartToken.of(token), registry));
+  }
+
+  /** A compute node of another cluster. The caller closes it. */
+  ComputeNode computeOf(String cluster, String id) {
+    return ComputeNode.start(
+        config("compute-" + id).withCluster(cluster),
+        computeConfig(id),
+        new ComputeNode.Surroundings(
+            store, io, meta(), PartToken.of(TOKEN), new CollectorRegistry()));
+  }
+
+  /** A cluster with generous limits. */
+  static ClusterDefinition.Builder definition(String name) {
+    return ClusterDefinition.newBuilder()
+        .setName(name)
+        .setConcurrentQueriesMax(RUNNING_MAX)
+        .setQueueMax(50);
+  }
+
+  /** Stores the warehouse's settings, and returns when they are in force. */
+  void store(WarehouseSettings settings) throws InterruptedException {
+    WarehouseSettingsCache.put(meta(), settings);
+  }
+
+  /** One that brings tables before anybody asks for them. */
+  ComputeNode compute(String id, CacheStrategy cache, CollectorRegistry registry) {
+    return compute(
+        new ComputeConfig(id, "127.0.0.1", "127.0.0.1", 0, 200, 10_000, 60_000, cache, null),
+        TOKEN,
+        registry);
+  }
+
+  /** Quick to be noticed, and patient when it closes. */
+  static ComputeConfig computeConfig(String id) {
+    return new ComputeConfig(
+        id, "127.0.0.1", "127.0.0.1", 0, 200, 10_000, 60_000, CacheStrategy.LOAD_ON_DEMAND, null);
+  }
+
+  /** A compute node in a process of its own. */
+  Process process(String id) throws IOException {
+    return ComputeProcess.start(
+        id, root.resolve("compute-" + id), bucket, meta.grpcPort().orElseThrow());
+  }
+
+  static QueryRequest request(String sql) {
+    return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
+  }
+
+  /** Runs a statement to its end, as administrator. */
+  QueryHandle run(String sql) {
+    return gateway.gateway().run(request(sql));
+  }
+
+  /** Rows as JSON. */
+  static String json(QueryHandle query) {
+    ByteArrayOutputStream rows = new ByteArrayOutputStream();
+    try {
+      query.writeJsonRows(0, 10_000, rows);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    return rows.toString(StandardCharsets.UTF_8);
+  }
+
+  /** Returns when it holds; the test's own timeout ends it otherwise. */
+  static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(Duration.ofMillis(10));
+    }
+  }
+
+  @Override
+  public void close() throws Exception {
+    while (!opened.isEmpty()) {
+      opened.pop().close();
+    }
+  }
+}

@@ -1,0 +1,262 @@
+package dev.weir.server.cluster;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.command.DataStatements;
+import dev.weir.engine.command.Statements;
+import dev.weir.engine.federation.Connections;
+import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.gateway.SqlGateway;
+import dev.weir.engine.load.upload.LocalUploads;
+import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.protocol.grpc.QueryDoor;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.meta.MetaNode;
+import dev.weir.meta.rest.RestRequest;
+import dev.weir.meta.rest.RestResponse;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.config.ObjectStores;
+import dev.weir.storage.config.StorageProperties;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import io.prometheus.client.CollectorRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.rest.RESTCatalog;
+import org.duckdb.DuckDBDriver;
+
+/**
+ * Gateways that commit as they do in a cluster, through Iceberg's REST client to a real catalog.
+ * Tests can intercept the commits.
+ */
+final class TestingRestWarehouse implements AutoCloseable {
+  static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
+  static final PartToken TOKEN = PartToken.of("0123456789abcdef0123456789abcdef");
+
+  private static final long MEMORY_BYTES = 256L << 20;
+
+  static {
+    // After a @QuarkusTest, DriverManager knows only the driver of that test's class loader.
+    DuckDBDriver unused = new DuckDBDriver();
+  }
+
+  private final Deque<AutoCloseable> started = new ArrayDeque<>();
+  private final AtomicReference<CommitHook> nextCommit = new AtomicReference<>();
+  private final Path root;
+  private final ObjectStore store;
+  private final MetaNode meta;
+  private final RESTCatalog catalog;
+
+  /** Handles one commit request in place of the catalog. */
+  interface CommitHook {
+    RestResponse handle(Supplier<RestResponse> catalog) throws Exception;
+  }
+
+  /**
+   * @param clientProperties of Iceberg's REST client
+   */
+  TestingRestWarehouse(Path root, StorageConfig storage, Map<String, String> clientProperties)
+      throws IOException {
+    this.root = root;
+    store = keep(ObjectStores.open(storage));
+    MetaConfig.Bootstrap bootstrap =
+        MetaConfig.Bootstrap.standard("weir_token-of-the-administrator");
+    meta = keep(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store));
+    HttpServer http =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    http.createContext("/", this::handle);
+    http.start();
+    keep(() -> http.stop(0));
+    Map<String, String> properties = new HashMap<>(StorageProperties.format(storage));
+    properties.put("uri", "http://127.0.0.1:" + http.getAddress().getPort());
+    properties.put("io-impl", ObjectStoreFileIO.class.getName());
+    properties.putAll(clientProperties);
+    catalog = keep(new RESTCatalog());
+    catalog.initialize("weir", properties);
+  }
+
+  void onNextCommit(CommitHook hook) {
+    nextCommit.set(hook);
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      RestRequest request = request(exchange);
+      boolean commit = request.method().equals("POST") && request.path().matches(".*/tables/[^/]+");
+      CommitHook hook = commit ? nextCommit.getAndSet(null) : null;
+      Supplier<RestResponse> handler = () -> meta.icebergRest().handle(request);
+      RestResponse response = hook == null ? handler.get() : hook.handle(handler);
+      response.headers().forEach(exchange.getResponseHeaders()::set);
+      boolean empty = response.body().length == 0 || request.method().equals("HEAD");
+      exchange.sendResponseHeaders(response.status(), empty ? -1 : response.body().length);
+      if (!empty) {
+        exchange.getResponseBody().write(response.body());
+      }
+    } catch (Exception failure) {
+      throw new IOException(failure);
+    }
+  }
+
+  private static RestRequest request(HttpExchange exchange) throws IOException {
+    Map<String, String> headers = new HashMap<>();
+    exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.getFirst()));
+    Map<String, String> query = new HashMap<>();
+    String pairs = exchange.getRequestURI().getRawQuery();
+    for (String pair : pairs == null ? new String[0] : pairs.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      query.put(
+          parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+    }
+    return new RestRequest(
+        exchange.getRequestMethod(),
+        exchange.getRequestURI().getRawPath().substring(1),
+        query,
+        headers,
+        exchange.getRequestBody().readAllBytes(),
+        ADMIN);
+  }
+
+  ObjectStore store() {
+    return store;
+  }
+
+  RESTCatalog catalog() {
+    return catalog;
+  }
+
+  Table table(String name) {
+    return catalog.loadTable(TableIdentifier.of("default", name));
+  }
+
+  MetaServiceBlockingStub meta() {
+    return MetaServiceGrpc.newBlockingStub(meta.inProcessChannel());
+  }
+
+  static QueryRequest request(String sql) {
+    return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
+  }
+
+  /** Runs a statement and returns its rows as JSON. */
+  static String rows(QueryGateway gateway, String sql) {
+    ByteArrayOutputStream rows = new ByteArrayOutputStream();
+    try {
+      gateway.run(request(sql)).writeJsonRows(0, 1_000, rows);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    return rows.toString(StandardCharsets.UTF_8);
+  }
+
+  /** Starts a gateway with an empty disk; it is closed with the warehouse. */
+  Gateway startGateway() throws IOException {
+    return new Gateway(root.resolve("gateway-" + started.size()));
+  }
+
+  /** A gateway that runs queries itself. */
+  final class Gateway {
+    private final UploadFolder uploads;
+    private final EngineNode engine;
+    private DataStatements data;
+
+    private Gateway(Path disk) throws IOException {
+      uploads = UploadFolder.open(disk.resolve("uploads"), 1L << 30, 0);
+      engine =
+          keep(
+              EngineNode.start(
+                  EngineConfig.defaults(disk, 1, MEMORY_BYTES),
+                  new EngineNode.Surroundings(
+                      store,
+                      new ObjectStoreFileIO(store),
+                      meta(),
+                      sessions -> statements(disk, sessions),
+                      finished -> {},
+                      new CollectorRegistry())));
+    }
+
+    private Statements statements(Path disk, SessionOpener sessions) {
+      MetaCalls calls = new MetaCalls(meta());
+      try {
+        data =
+            keep(
+                DataStatements.open(
+                    WriteConfig.defaults(disk, 1, MEMORY_BYTES),
+                    store,
+                    caller -> catalog,
+                    new TableAccess(calls),
+                    sessions,
+                    uploads));
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
+      return new Statements(
+          data,
+          caller -> catalog,
+          calls,
+          sessions,
+          List::of,
+          caller -> List.of(),
+          new Connections(store),
+          new OutsideDatabases(disk.resolve("secrets")));
+    }
+
+    SqlGateway sql() {
+      return (SqlGateway) engine.gateway();
+    }
+
+    String rows(String sql) {
+      return TestingRestWarehouse.rows(sql(), sql);
+    }
+
+    /** Opens the gRPC server for web servers and workers. */
+    QueryDoor listen() {
+      return keep(
+          QueryDoor.open(
+              new MetaConfig.Listen("127.0.0.1", 0),
+              TOKEN,
+              sql(),
+              new LocalUploads(sql(), uploads, data::preview)));
+    }
+  }
+
+  private <T extends AutoCloseable> T keep(T component) {
+    started.push(component);
+    return component;
+  }
+
+  @Override
+  public void close() throws Exception {
+    while (!started.isEmpty()) {
+      started.pop().close();
+    }
+  }
+}

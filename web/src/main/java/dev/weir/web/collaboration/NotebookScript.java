@@ -1,0 +1,254 @@
+package dev.weir.web.collaboration;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.database.NotebookDocument;
+import dev.weir.database.NotebookEdit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.graalvm.polyglot.Context;
+import org.graalvm.polyglot.Engine;
+import org.graalvm.polyglot.HostAccess;
+import org.graalvm.polyglot.PolyglotException;
+import org.graalvm.polyglot.Source;
+import org.graalvm.polyglot.Value;
+import org.graalvm.polyglot.proxy.ProxyArray;
+import org.graalvm.polyglot.proxy.ProxyExecutable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The code of the web app that reads and writes notebooks as Yjs documents, in this process: {@code
+ * web/ui/src/features/notebooks/server.ts}. It sees what it is given, and no files, network or
+ * classes. Reading it takes seconds, once. Thread-safe; one call at a time.
+ */
+final class NotebookScript implements AutoCloseable {
+  private static final String SCRIPT = "notebook.js";
+
+  /** Shared, so that the text of the script is understood once. Made by a {@link #thread}. */
+  private static final class Shared {
+    static final Engine ENGINE =
+        Engine.newBuilder("js").option("engine.WarnInterpreterOnly", "false").build();
+  }
+
+  /** Documents that are kept read. */
+  private static final int HELD_MAX = 50;
+
+  private final ExecutorService runner = Executors.newSingleThreadExecutor(NotebookScript::thread);
+
+  /**
+   * The last edit that each document held by the script has, the one that was used last at last.
+   */
+  private final Map<String, Long> held = new LinkedHashMap<>(16, 0.75f, true);
+
+  private @Nullable Value functions;
+
+  /**
+   * What a document says.
+   *
+   * @param spec of the notebook, JSON
+   * @param settling the edit that is needed first where changes of several people have met
+   */
+  record Reading(String spec, byte @Nullable [] settling) {}
+
+  /**
+   * A change that was made past a document.
+   *
+   * @param edit null when the document says it already
+   * @param state the document with it
+   */
+  record Change(byte @Nullable [] edit, byte[] state) {}
+
+  /** A platform thread whose class loader shows the engine the language. */
+  private static Thread thread(Runnable work) {
+    Thread thread = Thread.ofPlatform().daemon().name("notebooks").unstarted(work);
+    thread.setContextClassLoader(Engine.class.getClassLoader());
+    return thread;
+  }
+
+  /** Reads the script before anybody waits for it. */
+  void prepare() {
+    runner.execute(this::functions);
+  }
+
+  /** A new document that says what a notebook does. */
+  byte[] begin(String spec) {
+    return call(script -> bytes(script.invokeMember("begin", spec)));
+  }
+
+  /**
+   * Refuses what is no edit.
+   *
+   * @throws WeirException BAD_REQUEST
+   */
+  void check(byte[] edit) {
+    try {
+      Object unused = call(script -> script.invokeMember("check", ByteBuffer.wrap(edit)).isNull());
+    } catch (PolyglotException e) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST, "The edit cannot be read.", "Send it as Yjs writes it.", e);
+    }
+  }
+
+  /** What a document says after all of its edits. */
+  Reading read(NotebookDocument document) {
+    return call(
+        script -> {
+          hold(script, document);
+          Value read = script.invokeMember("read", document.id());
+          Value settling = read.getMember("settling");
+          if (!settling.isNull()) {
+            // It has an edit now that has no number yet.
+            forget(script, document.id());
+          }
+          return new Reading(read.getMember("spec").asString(), bytesOrNull(settling));
+        });
+  }
+
+  /** All of a document in one. */
+  byte[] state(NotebookDocument document) {
+    return call(
+        script -> {
+          hold(script, document);
+          return bytes(script.invokeMember("state", document.id()));
+        });
+  }
+
+  /**
+   * The change that makes a document say something else.
+   *
+   * @param parts the document
+   * @param spec of the notebook, JSON
+   */
+  Change change(List<byte[]> parts, String spec) {
+    return call(
+        script -> {
+          Value change = script.invokeMember("change", array(parts), spec);
+          return new Change(
+              bytesOrNull(change.getMember("edit")), bytes(change.getMember("state")));
+        });
+  }
+
+  private void hold(Value script, NotebookDocument document) {
+    Long last = held.get(document.id());
+    if (last != null && last >= document.stateEdit() && last <= document.lastEdit()) {
+      List<byte[]> later =
+          document.edits().stream()
+              .filter(edit -> edit.number() > last)
+              .map(NotebookEdit::content)
+              .toList();
+      Value unused = script.invokeMember("add", document.id(), array(later));
+    } else {
+      Value unused = script.invokeMember("hold", document.id(), array(document.parts()));
+    }
+    held.put(document.id(), document.lastEdit());
+    if (held.size() > HELD_MAX) {
+      Iterator<String> oldest = held.keySet().iterator();
+      forget(script, oldest.next());
+    }
+  }
+
+  private void forget(Value script, String document) {
+    held.remove(document);
+    Value unused = script.invokeMember("forget", document);
+  }
+
+  private static ProxyArray array(List<byte[]> parts) {
+    return ProxyArray.fromList(
+        new ArrayList<Object>(parts.stream().map(ByteBuffer::wrap).toList()));
+  }
+
+  private static byte[] bytes(Value array) {
+    return Objects.requireNonNull(bytesOrNull(array));
+  }
+
+  private static byte @Nullable [] bytesOrNull(Value array) {
+    if (array.isNull()) {
+      return null;
+    }
+    byte[] bytes = new byte[array.getMember("byteLength").asInt()];
+    array
+        .getMember("buffer")
+        .readBuffer(array.getMember("byteOffset").asInt(), bytes, 0, bytes.length);
+    return bytes;
+  }
+
+  /** Throws what the script throws. */
+  private <T> T call(Function<Value, T> work) {
+    try {
+      return runner.submit(() -> work.apply(functions())).get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException("the script has failed", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "The notebook was not read.", null, e);
+    }
+  }
+
+  private Value functions() {
+    if (functions == null) {
+      functions = load();
+    }
+    return functions;
+  }
+
+  private static Value load() {
+    HostAccess access = HostAccess.newBuilder().allowBufferAccess(true).build();
+    Context context =
+        Context.newBuilder("js").engine(Shared.ENGINE).allowHostAccess(access).build();
+    SecureRandom chance = new SecureRandom();
+    ProxyExecutable random = given -> chance.nextInt();
+    ProxyExecutable decode = given -> text(given[0], given[1].asInt(), new byte[given[2].asInt()]);
+    ProxyExecutable encode =
+        given -> ByteBuffer.wrap(given[0].asString().getBytes(StandardCharsets.UTF_8));
+    Value global = context.getBindings("js");
+    global.putMember("weirRandom", random);
+    global.putMember("weirDecode", decode);
+    global.putMember("weirEncode", encode);
+    context.eval(Source.newBuilder("js", script(), SCRIPT).buildLiteral());
+    return global.getMember("weirNotebook");
+  }
+
+  private static String text(Value buffer, int from, byte[] bytes) {
+    if (bytes.length > 0) {
+      buffer.readBuffer(from, bytes, 0, bytes.length);
+    }
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException("not UTF-8", e);
+    }
+  }
+
+  private static String script() {
+    try (InputStream in = NotebookScript.class.getResourceAsStream(SCRIPT)) {
+      return new String(
+          Objects.requireNonNull(in, SCRIPT + " is missing").readAllBytes(),
+          StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    runner.shutdownNow();
+  }
+}

@@ -1,0 +1,262 @@
+package dev.weir.web.collaboration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.web.WebNode;
+import dev.weir.web.api.AttentionItem;
+import dev.weir.web.api.CommentAnswer;
+import dev.weir.web.api.CommentRequest;
+import dev.weir.web.collaboration.SharedNotebooks.Visit;
+import dev.weir.web.notebook.NotebookComments;
+import dev.weir.web.testing.TestingDashboards;
+import dev.weir.web.testing.TestingWarehouse;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * People at two web servers that share a metadata DB and hear nothing of one another: each finds
+ * out by itself.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(180)
+class SharedNotebooksIT {
+  private final TestingWarehouse warehouse = new TestingWarehouse();
+  private final NotebookScript script = new NotebookScript();
+  private Path folder;
+  private WebNode one;
+  private WebNode two;
+
+  @BeforeAll
+  void start(@TempDir Path temp) {
+    folder = temp;
+    one = server();
+    two = server();
+  }
+
+  private WebNode server() {
+    return WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), warehouse.ports(folder));
+  }
+
+  @AfterAll
+  void stop() {
+    script.close();
+    one.close();
+    two.close();
+    warehouse.close();
+  }
+
+  private void store(String slug) {
+    String notebook = TestingDashboards.notebook("Why late").replace("why-late", slug);
+    one.notebooks().put(warehouse.ada(), slug, notebook, OptionalLong.empty());
+  }
+
+  private TestingVisitor visitor(Caller caller) {
+    return new TestingVisitor(caller, script);
+  }
+
+  private String stored(WebNode server, String slug) {
+    return server.notebooks().read(warehouse.ada(), slug).resource().path("spec").toString();
+  }
+
+  @Test
+  void shouldGiveEverybodyWhatEachWritesAndStoresAndStoreIt() throws Exception {
+    // Given
+    store("both");
+    TestingVisitor ada = visitor(warehouse.ada());
+    TestingVisitor other = visitor(warehouse.ada());
+    TestingVisitor reader = visitor(warehouse.bob());
+    try (Visit here = one.notebooks().together().join(ada, "both");
+        Visit there = two.notebooks().together().join(other, "both");
+        Visit reading = two.notebooks().together().join(reader, "both")) {
+      JsonNode joined = ada.await(each -> each.path("type").asText().equals("joined"));
+      assertThat(joined.path("editable").asBoolean()).isTrue();
+
+      // When two write the same word at once
+      ada.write(here, spec -> spec.replace("Why late", "Why so late"));
+      other.write(there, spec -> spec.replace("FROM flights", "FROM flights -- ภาษาไทย 😀"));
+
+      // Then
+      ada.awaitText("😀");
+      other.awaitText("Why so late");
+      reader.awaitText("Why so late");
+      while (!stored(one, "both").contains("Why so late") || !stored(two, "both").contains("😀")) {
+        Thread.sleep(20);
+      }
+
+      // When somebody stores it past them
+      ObjectNode resource = (ObjectNode) one.notebooks().read(warehouse.ada(), "both").resource();
+      ((ObjectNode) resource.path("spec")).put("description", "By kubectl");
+      one.notebooks().put(warehouse.ada(), "both", resource.toString(), OptionalLong.empty());
+
+      // Then
+      other.awaitText("By kubectl");
+      ada.awaitText("By kubectl");
+      assertThat(ada.spec()).isEqualTo(other.spec()).contains("😀", "Why so late");
+
+      // And nobody breaks it or writes without the right to
+      assertRefused(ErrorCode.BAD_REQUEST, () -> here.edit(new byte[] {1, 2, 3, 4}));
+      assertRefused(ErrorCode.PERMISSION_DENIED, () -> reading.edit(new byte[] {0, 0}));
+      assertThat(other.spec()).isEqualTo(ada.spec());
+
+      // When
+      one.notebooks().delete(warehouse.ada(), "both");
+
+      // Then
+      ada.awaitRestart();
+      other.awaitRestart();
+    }
+    assertRefused(ErrorCode.RESOURCE_NOT_FOUND, () -> one.notebooks().together().join(ada, "both"));
+  }
+
+  @Test
+  void shouldSayWhenItIsTooLongAndStoreItWhenItNoLongerIs() throws Exception {
+    // Given
+    store("long");
+    TestingVisitor ada = visitor(warehouse.ada());
+    try (Visit visit = one.notebooks().together().join(ada, "long")) {
+      String text = "x".repeat(NotebookDocuments.LETTERS_MAX);
+
+      // When
+      ada.write(visit, spec -> spec.replace("# Why late", text));
+
+      // Then
+      JsonNode refused = ada.await(each -> each.path("error").has("code"));
+      assertThat(refused.at("/error/message").asText()).contains("1,000,000");
+      assertThat(stored(one, "long")).contains("Why late");
+
+      // When
+      ada.write(visit, spec -> spec.replace(text, "Short"));
+
+      // Then
+      while (!stored(one, "long").contains("Short")) {
+        Thread.sleep(20);
+      }
+    }
+  }
+
+  @Test
+  void shouldBeWrittenByTheRolesThatItIsSharedWith() throws Exception {
+    // Given
+    store("ours");
+    ObjectNode resource = (ObjectNode) one.notebooks().read(warehouse.ada(), "ours").resource();
+    String grants = "[{\"role\":\"readers\",\"privileges\":[\"Update\"]}]";
+    ((ObjectNode) resource.path("spec")).set("grants", new ObjectMapper().readTree(grants));
+    one.notebooks().put(warehouse.ada(), "ours", resource.toString(), OptionalLong.empty());
+
+    // When one of them writes, and would share it with everybody
+    TestingVisitor bob = visitor(warehouse.bob());
+    try (Visit visit = one.notebooks().together().join(bob, "ours")) {
+      bob.write(visit, spec -> spec.replace("Why late", "Ours").replace(grants, "[]"));
+
+      // Then
+      while (!stored(two, "ours").contains("Ours")) {
+        Thread.sleep(20);
+      }
+      assertThat(stored(two, "ours")).contains(grants);
+    }
+    assertRefused(
+        ErrorCode.PERMISSION_DENIED,
+        () -> one.notebooks().together().join(visitor(warehouse.eve()), "ours"));
+    assertRefused(
+        ErrorCode.PERMISSION_DENIED,
+        () -> one.notebooks().readResults(warehouse.eve(), "ours", null));
+    assertRefused(
+        ErrorCode.PERMISSION_DENIED, () -> one.notebooks().readRun(warehouse.eve(), "ours"));
+    NotebookComments comments = one.notebooks().comments();
+    assertRefused(ErrorCode.PERMISSION_DENIED, () -> comments.list(warehouse.eve(), "ours"));
+    assertRefused(
+        ErrorCode.BAD_REQUEST,
+        () -> comments.add(warehouse.ada(), "ours", new CommentRequest("intro", "@eve?", null)));
+  }
+
+  @Test
+  void shouldKeepWhatReadersSayOfACellAndAskThoseWhoAreNamed() throws Exception {
+    // Given
+    store("talk");
+    NotebookComments comments = one.notebooks().comments();
+    TestingVisitor ada = visitor(warehouse.ada());
+    try (Visit visit = one.notebooks().together().join(ada, "talk")) {
+      // When
+      CommentAnswer asked =
+          comments.add(
+              warehouse.bob(), "talk", new CommentRequest("delays", "@ada, only ORD? 😀", null));
+
+      // Then
+      JsonNode told = ada.await(each -> each.path("type").asText().equals("comments"));
+      assertThat(told).isNotNull();
+      assertThat(one.home().read(warehouse.ada()).attention())
+          .extracting(AttentionItem::link)
+          .contains("/n/talk#delays");
+
+      // When the cell gets another name, and an answer
+      ada.write(visit, spec -> spec.replace("\"delays\"", "\"by-origin\""));
+      while (!stored(two, "talk").contains("by-origin")) {
+        Thread.sleep(20);
+      }
+      comments.add(warehouse.ada(), "talk", new CommentRequest(null, "Yes.", asked.id()));
+
+      // Then
+      assertThat(comments.list(warehouse.bob(), "talk"))
+          .extracting(CommentAnswer::cell, CommentAnswer::thread, CommentAnswer::deletable)
+          .containsExactly(
+              tuple("by-origin", asked.id(), true), tuple("by-origin", asked.id(), false));
+      assertThat(one.home().read(warehouse.ada()).attention())
+          .extracting(AttentionItem::link)
+          .doesNotContain("/n/talk#delays", "/n/talk#by-origin");
+    }
+
+    // When
+    comments.resolve(warehouse.bob(), "talk", asked(comments).id(), true);
+
+    // Then
+    assertThat(asked(comments).resolvedBy()).isEqualTo("bob");
+    String answer = comments.list(warehouse.ada(), "talk").getLast().id();
+    assertRefused(
+        ErrorCode.PERMISSION_DENIED, () -> comments.delete(warehouse.bob(), "talk", answer));
+    comments.delete(warehouse.bob(), "talk", asked(comments).id());
+    assertThat(comments.list(warehouse.ada(), "talk")).isEmpty();
+  }
+
+  private CommentAnswer asked(NotebookComments comments) {
+    return comments.list(warehouse.ada(), "talk").getFirst();
+  }
+
+  @Test
+  void shouldStoreWhatWasWrittenAtAServerThatIsGone() throws Exception {
+    // Given
+    store("left");
+    WebNode killed = server();
+    TestingVisitor ada = visitor(warehouse.ada());
+    Visit visit = killed.notebooks().together().join(ada, "left");
+
+    // When
+    ada.write(visit, spec -> spec.replace("Why late", "Last words"));
+    killed.close();
+
+    // Then
+    while (!stored(two, "left").contains("Last words")) {
+      Thread.sleep(50);
+    }
+  }
+
+  private static void assertRefused(ErrorCode code, ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(WeirException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+}

@@ -1,0 +1,110 @@
+package dev.weir.web.collaboration;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.query.Caller;
+import dev.weir.database.NotebookDocument;
+import dev.weir.database.NotebookEdit;
+import dev.weir.web.collaboration.NotebookScript.Change;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Somebody who has a notebook open, with the document as they have it. */
+final class TestingVisitor implements Visitor {
+  private final Caller caller;
+  private final NotebookScript script;
+  private final List<byte[]> parts = new ArrayList<>();
+  private final List<JsonNode> messages = new ArrayList<>();
+  private boolean restarted;
+
+  TestingVisitor(Caller caller, NotebookScript script) {
+    this.caller = caller;
+    this.script = script;
+  }
+
+  @Override
+  public Caller caller() {
+    return caller;
+  }
+
+  @Override
+  public Caller recheck() {
+    return caller;
+  }
+
+  @Override
+  public synchronized void send(String message) {
+    try {
+      messages.add(new ObjectMapper().readTree(message));
+    } catch (JsonProcessingException e) {
+      throw new AssertionError(message, e);
+    }
+    notifyAll();
+  }
+
+  @Override
+  public synchronized void send(byte[] edit) {
+    parts.add(edit);
+    notifyAll();
+  }
+
+  @Override
+  public synchronized void restart() {
+    restarted = true;
+    notifyAll();
+  }
+
+  /** Changes the notebook as a page does: the others see it when it was acknowledged. */
+  void write(SharedNotebooks.Visit visit, UnaryOperator<String> change) {
+    String now = spec();
+    Change made;
+    synchronized (this) {
+      made = script.change(List.copyOf(parts), change.apply(now));
+      parts.add(Objects.requireNonNull(made.edit(), "nothing was changed"));
+    }
+    visit.edit(made.edit());
+  }
+
+  /** What the notebook says here. */
+  synchronized String spec() {
+    return script.read(document()).spec();
+  }
+
+  private NotebookDocument document() {
+    // Read anew each time: another id.
+    return new NotebookDocument(
+        UUID.randomUUID().toString(),
+        0,
+        0,
+        0,
+        0,
+        parts.getFirst(),
+        parts.stream().skip(1).map(part -> new NotebookEdit(1, part)).toList());
+  }
+
+  /** Returns when the notebook says so here; the test's own timeout ends it otherwise. */
+  synchronized void awaitText(String text) throws InterruptedException {
+    while (parts.isEmpty() || !spec().contains(text)) {
+      wait();
+    }
+  }
+
+  /** The first message like that, waited for. */
+  synchronized JsonNode await(Predicate<JsonNode> wanted) throws InterruptedException {
+    while (messages.stream().noneMatch(wanted)) {
+      wait();
+    }
+    return messages.stream().filter(wanted).findFirst().orElseThrow();
+  }
+
+  synchronized void awaitRestart() throws InterruptedException {
+    while (!restarted) {
+      wait();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.weir.worker.maintenance;
+
+import dev.weir.storage.iceberg.LocationGuard;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.StreamSupport;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.util.PropertyUtil;
+
+/**
+ * Finds the snapshots that are older than a table's retention. A snapshot that was current within
+ * the last 24 hours is never among them: a query that started then may still read it.
+ */
+final class OldSnapshots {
+  /** The longest time that a query may take. */
+  private static final Duration IN_USE = Duration.ofHours(24);
+
+  private OldSnapshots() {}
+
+  /** Snapshots from before this time can go, in milliseconds since 1970. */
+  static long before(Table table, Instant now) {
+    long age =
+        PropertyUtil.propertyAsLong(
+            table.properties(),
+            TableProperties.MAX_SNAPSHOT_AGE_MS,
+            TableProperties.MAX_SNAPSHOT_AGE_MS_DEFAULT);
+    long dayAgo = now.minus(IN_USE).toEpochMilli();
+    long currentThen =
+        snapshots(table).stream()
+            .mapToLong(Snapshot::timestampMillis)
+            .filter(made -> made <= dayAgo)
+            .max()
+            .orElse(0);
+    return Math.min(now.toEpochMilli() - age, currentThen);
+  }
+
+  /**
+   * The number of snapshots that an expiry would remove. Iceberg computes it, because tags and
+   * branches retain snapshots. Zero without a retention, and with {@code gc.enabled=false}, where
+   * Iceberg refuses to expire.
+   */
+  static long count(Table table, Instant now) {
+    boolean gcEnabled =
+        PropertyUtil.propertyAsBoolean(
+            table.properties(), TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT);
+    if (!gcEnabled || !table.properties().containsKey(TableProperties.MAX_SNAPSHOT_AGE_MS)) {
+      return 0;
+    }
+    return table.expireSnapshots().expireOlderThan(before(table, now)).apply().size();
+  }
+
+  /** Expires the old snapshots and deletes the table's own files that only they referenced. */
+  static void expire(Table table, Instant now) {
+    Queue<String> unreferenced = new ConcurrentLinkedQueue<>();
+    table
+        .expireSnapshots()
+        .expireOlderThan(before(table, now))
+        .deleteWith(unreferenced::add)
+        .commit();
+    LocationGuard.of(table).restrictDeletes(table.io()).deleteFiles(unreferenced);
+  }
+
+  private static List<Snapshot> snapshots(Table table) {
+    return StreamSupport.stream(table.snapshots().spliterator(), false).toList();
+  }
+}

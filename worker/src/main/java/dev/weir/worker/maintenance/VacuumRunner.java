@@ -1,0 +1,73 @@
+package dev.weir.worker.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.queue.Job;
+import dev.weir.worker.query.QueryOfJob;
+import dev.weir.worker.run.JobHandler;
+import dev.weir.worker.run.JobRun;
+import dev.weir.worker.run.Owners;
+import dev.weir.worker.run.ResumableQuery;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Runs the daily job that deletes orphan files. Its result has the totals. Thread-safe. */
+public final class VacuumRunner implements JobHandler {
+  static final String KIND = "vacuum";
+
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+
+  private final QueryGateway gateway;
+  private final Owners owners;
+
+  public VacuumRunner(QueryGateway gateway, Owners owners) {
+    this.gateway = gateway;
+    this.owners = owners;
+  }
+
+  @Override
+  public String kind() {
+    return KIND;
+  }
+
+  @Override
+  public String run(JobRun run) throws InterruptedException {
+    Job job = run.job();
+    QueryRequest request =
+        QueryRequest.of(
+            owners.load(run), "VACUUM WAREHOUSE", new Origin(Origin.Kind.JOB, job.id(), null));
+    ResumableQuery.Outcome outcome =
+        new ResumableQuery(gateway, request).run(null, query -> QueryOfJob.await(query, run));
+    QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
+    try {
+      ByteArrayOutputStream rows = new ByteArrayOutputStream();
+      outcome.query().writeJsonRows(0, Math.toIntExact(status.stats().rowsReturned()), rows);
+      return totals(JSON.readTree(rows.toByteArray()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The columns are table, orphan_files, orphan_bytes and skipped. */
+  private static String totals(JsonNode rows) {
+    long files = 0;
+    long bytes = 0;
+    long skipped = 0;
+    for (JsonNode row : rows) {
+      files += row.path(1).asLong();
+      bytes += row.path(2).asLong();
+      skipped += row.path(3).isNull() ? 0 : 1;
+    }
+    return JSON.createObjectNode()
+        .put("files", files)
+        .put("bytes", bytes)
+        .put("tablesSkipped", skipped)
+        .toString();
+  }
+}

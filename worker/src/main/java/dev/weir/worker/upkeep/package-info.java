@@ -1,5 +1,0 @@
-/** Keeps tables in shape: few large files, and no snapshots that nobody wants. */
-@NullMarked
-package dev.weir.worker.upkeep;
-
-import org.jspecify.annotations.NullMarked;
