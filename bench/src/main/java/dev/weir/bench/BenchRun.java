@@ -13,8 +13,8 @@ import org.apache.arrow.memory.RootAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the figures of one run share: one Weir with the flights example on a temporary data folder,
- * and the report. Not thread-safe.
+ * State shared by the benchmarks of one run: the report, and a Weir process with the flights
+ * example in a temporary data directory. Not thread-safe.
  */
 public final class BenchRun implements AutoCloseable {
   private final Report report;
@@ -26,7 +26,10 @@ public final class BenchRun implements AutoCloseable {
   private @Nullable WeirProcess weir;
 
   /**
-   * @param quick tiny data and few rounds: shows that it works, its numbers mean nothing
+   * Creates a run.
+   *
+   * @param quick whether to use tiny data sets and few rounds; a smoke test whose results are
+   *     meaningless
    */
   public BenchRun(Report report, boolean quick) throws IOException {
     this.report = report;
@@ -50,22 +53,22 @@ public final class BenchRun implements AutoCloseable {
     return allocator;
   }
 
-  /** {@code full}, or {@code quick} in a quick run. */
+  /** Returns {@code quickly} in a quick run, otherwise {@code full}. */
   public int choose(int full, int quickly) {
     return quick ? quickly : full;
   }
 
-  /** The example that the figures work on. */
+  /** Returns the directory of the example that the benchmarks use. */
   public static Path flightsExample() {
     return WeirProcess.root().resolve("examples").resolve("flights");
   }
 
-  /** The running Weir; started by the first figure that asks. */
+  /** Returns the Weir process with default settings, starting it on first use. */
   public WeirProcess weir() throws IOException {
     return weir(Map.of());
   }
 
-  /** The running Weir with other settings; started anew where it has others. */
+  /** Returns the Weir process, restarting it if it is running with different settings. */
   public WeirProcess weir(Map<String, String> wanted) throws IOException {
     if (!wanted.equals(settings)) {
       stop();
@@ -73,7 +76,7 @@ public final class BenchRun implements AutoCloseable {
     WeirProcess running = weir;
     if (running == null) {
       if (!quick) {
-        report.progress("making the JVM's start-up cache, as the first start of a build does");
+        report.progress("creating the JVM startup cache, as the first start of a new build does");
         WeirProcess.makeStartUpCache(folder.resolve("training"));
       }
       report.progress("starting Weir with examples/flights");
@@ -84,7 +87,7 @@ public final class BenchRun implements AutoCloseable {
     return running;
   }
 
-  /** Stops Weir and starts it again on its data folder, without applying anything. */
+  /** Restarts Weir on the same data directory without applying any resources. */
   public WeirProcess restart(WeirProcess.FirstAnswer firstAnswer) throws IOException {
     stop();
     WeirProcess running = WeirProcess.startAndAsk(folder.resolve("data"), firstAnswer);
@@ -93,7 +96,7 @@ public final class BenchRun implements AutoCloseable {
     return running;
   }
 
-  /** Stops Weir if it runs. */
+  /** Stops Weir if it is running. */
   public void stop() throws IOException {
     WeirProcess running = weir;
     if (running != null) {
@@ -102,12 +105,12 @@ public final class BenchRun implements AutoCloseable {
     }
   }
 
-  /** A client of the REST door. */
+  /** Returns a REST client for a Weir process with default settings. */
   public RestClient rest() throws IOException {
     return rest(Map.of());
   }
 
-  /** A client of the REST door of a Weir with other settings. */
+  /** Returns a REST client for a Weir process with the given settings. */
   public RestClient rest(Map<String, String> wanted) throws IOException {
     WeirProcess running = weir(wanted);
     return new RestClient(running.url(), running.token());

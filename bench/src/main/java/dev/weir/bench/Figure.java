@@ -1,15 +1,15 @@
 package dev.weir.bench;
 
-/** One thing that is measured. */
+/** A benchmark that adds one or more measurements to the report. */
 public interface Figure {
-  /** Its name for {@code --only}. */
+  /** Returns the name that selects this benchmark in {@code --only}. */
   String name();
 
-  /** Whether it is left out of a run that names no figures, because it takes very long. */
+  /** Returns whether this benchmark is so slow that it runs only when selected by name. */
   default boolean onlyOnRequest() {
     return false;
   }
 
-  /** Measures it and adds its lines to the report. */
+  /** Runs the benchmark and adds its results to the report. */
   void measure(BenchRun run) throws Exception;
 }

@@ -4,22 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures contenders in turns, each round in the other order, so that what disturbs the machine
- * disturbs all of them.
+ * Times several contenders in alternation, reversing their order every round, so that machine noise
+ * affects them equally.
  */
 public final class Interleaved {
   private Interleaved() {}
 
-  /** What is timed. */
+  /** An operation to time. */
   public interface Contender {
     void run() throws Exception;
   }
 
   /**
-   * Runs all contenders in every round.
+   * Runs every contender once per round.
    *
-   * @param warmups rounds that are not counted
-   * @param rounds rounds that are
+   * @param warmups number of initial rounds to discard
+   * @param rounds number of measured rounds
    * @return samples in the order of {@code contenders}
    */
   public static List<Samples> measure(int warmups, int rounds, List<Contender> contenders)

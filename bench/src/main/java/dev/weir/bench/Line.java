@@ -1,19 +1,19 @@
 package dev.weir.bench;
 
 /**
- * One line of the report.
+ * One result in the benchmark report.
  *
- * @param what is measured
+ * @param what description of the measurement
  * @param measured Weir's value, with its unit
- * @param peer what it is measured against, with its value; empty when there is no peer
- * @param ratio Weir to the peer; empty as {@code peer}
- * @param target what was aimed at; empty for a line that only informs
- * @param verdict whether it was reached
+ * @param peer the reference system and its value; empty if there is none
+ * @param ratio Weir's value divided by the peer's; empty if there is no peer
+ * @param target the goal; empty for an informational result
+ * @param verdict whether the target was met
  */
 public record Line(
     String what, String measured, String peer, String ratio, String target, Verdict verdict) {
 
-  /** Whether a target was reached. */
+  /** Whether a target was met. */
   public enum Verdict {
     MET,
     MISSED,
@@ -21,17 +21,17 @@ public record Line(
     NOT_MEASURED
   }
 
-  /** A line that only informs. */
+  /** Creates an informational result without a target. */
   public static Line info(String what, String measured) {
     return new Line(what, measured, "", "", "", Verdict.NO_TARGET);
   }
 
-  /** A value without a peer against a target. */
+  /** Creates a result that has a target but no peer. */
   public static Line absolute(String what, String measured, String target, boolean met) {
     return new Line(what, measured, "", "", target, met ? Verdict.MET : Verdict.MISSED);
   }
 
-  /** A figure that this machine cannot give. */
+  /** Creates an entry for a measurement that could not be taken on this machine. */
   public static Line notMeasured(String what, String why) {
     return new Line(what, "NOT MEASURED: " + why, "", "", "", Verdict.NOT_MEASURED);
   }

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The lines of a run, printed as they come and as one table at the end. Not thread-safe. */
+/**
+ * Collects benchmark results, printing each on arrival and rendering a summary table. Not
+ * thread-safe.
+ */
 public final class Report {
   private final PrintStream out;
   private final List<Line> lines = new ArrayList<>();
@@ -14,14 +17,14 @@ public final class Report {
     this.out = out;
   }
 
-  /** Adds a line and shows it at once. */
+  /** Adds a result and prints it immediately. */
   public void add(Line line) {
     lines.add(line);
     out.println("  " + format(line));
     out.flush();
   }
 
-  /** Says what is being done; no part of the table. */
+  /** Prints a progress message that is not included in the table. */
   public void progress(String what) {
     out.println(what);
     out.flush();
@@ -31,7 +34,7 @@ public final class Report {
     return List.copyOf(lines);
   }
 
-  /** The table of all lines, in Markdown. */
+  /** Renders all results as a Markdown table. */
   public String table() {
     List<Function<Line, String>> columns =
         List.of(
@@ -42,7 +45,7 @@ public final class Report {
             Line::target,
             line -> verdictOf(line.verdict()));
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("figure", "Weir", "peer in the same run", "ratio", "target", ""));
+    rows.add(List.of("measurement", "Weir", "peer in the same run", "ratio", "target", ""));
     for (Line line : lines) {
       rows.add(columns.stream().map(column -> column.apply(line)).toList());
     }

@@ -3,7 +3,7 @@ package dev.weir.bench;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Measured times in nanoseconds, at least one. Immutable. */
+/** A non-empty set of measured durations in nanoseconds. Immutable. */
 public final class Samples {
   private final long[] sorted;
 
@@ -11,7 +11,7 @@ public final class Samples {
     this.sorted = sorted;
   }
 
-  /** The samples in any order. */
+  /** Creates samples from durations in any order. */
   public static Samples of(long[] nanos) {
     if (nanos.length == 0) {
       throw new IllegalArgumentException("no samples");
@@ -33,7 +33,7 @@ public final class Samples {
     return quantile(0.5);
   }
 
-  /** Nearest-rank quantile, {@code q} from 0 to 1. */
+  /** Returns the nearest-rank quantile for {@code q} between 0 and 1. */
   public long quantile(double q) {
     return sorted[(int) Math.clamp(Math.ceil(q * sorted.length) - 1, 0, sorted.length - 1)];
   }
@@ -42,7 +42,7 @@ public final class Samples {
     return sorted.length;
   }
 
-  /** {@code min/median/max} in milliseconds. */
+  /** Formats the samples as {@code min / median / max} in milliseconds. */
   public String millis() {
     return String.format(
         Locale.ROOT, "%.1f / %.1f / %.1f ms", min() / 1e6, median() / 1e6, max() / 1e6);

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The statements that are measured, by name; they are resources of this module. */
+/** Loads the benchmark queries, keyed by name, from this module's resources. */
 public final class Statements {
   private static final List<String> BI =
       List.of(
@@ -27,7 +27,7 @@ public final class Statements {
 
   private Statements() {}
 
-  /** Twelve questions of a dashboard over flights. */
+  /** Returns twelve typical dashboard queries on the flights table. */
   public static Map<String, String> bi() {
     Map<String, String> statements = new LinkedHashMap<>();
     BI.forEach(name -> statements.put(name, load("bi/" + name + ".sql")));
@@ -35,9 +35,9 @@ public final class Statements {
   }
 
   /**
-   * The 22 queries of TPC-H with the validation parameters of its specification.
+   * Returns the 22 TPC-H queries with the specification's validation parameters.
    *
-   * @param scaleFactor which one of them depends on
+   * @param scaleFactor scale factor of the data, which one query uses as a parameter
    */
   public static Map<String, String> tpch(String scaleFactor) {
     Map<String, String> statements = new LinkedHashMap<>();

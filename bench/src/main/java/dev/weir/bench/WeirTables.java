@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is in Weir's tables, as its catalog page tells it. */
+/** Reads table metadata from Weir's REST API. */
 public final class WeirTables {
   private static final int FILES_MAX = 1000;
 
   private WeirTables() {}
 
-  /** The data files of a table's current snapshot. */
+  /** Lists the data files of a table's current snapshot. */
   public static List<Path> filesOf(RestClient rest, String table) throws IOException {
     JsonNode answer = rest.get("/api/v1/catalog/default/" + table + "/files?limit=" + FILES_MAX);
     List<Path> files = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class WeirTables {
     return files;
   }
 
-  /** Whether there is a table of that name in namespace {@code default}. */
+  /** Returns whether the table exists in the {@code default} namespace. */
   public static boolean exists(RestClient rest, String table) throws IOException {
     for (JsonNode namespace : rest.get("/api/v1/catalog").path("namespaces")) {
       for (JsonNode found : namespace.path("tables")) {

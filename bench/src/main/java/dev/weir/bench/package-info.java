@@ -1,4 +1,4 @@
-/** Figures as ratios against a peer in the same run. */
+/** Benchmarks that report Weir's performance relative to a peer measured in the same run. */
 @NullMarked
 package dev.weir.bench;
 

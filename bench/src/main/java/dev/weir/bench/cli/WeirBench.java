@@ -26,18 +26,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code weir bench}: measures Weir against its peers on this machine and prints the table. Timings
- * are information; only a wrong answer or a figure that breaks makes it fail.
+ * The {@code weir bench} command, which compares Weir with other engines on this machine and prints
+ * a table. It fails on a wrong query result or a benchmark error, but not on a missed timing
+ * target.
  */
 @Command(
     name = "weir bench",
     mixinStandardHelpOptions = true,
-    description = "Measure Weir against its peers on this machine, in one run.",
+    description = "Benchmark Weir against other engines on this machine.",
     footer = {
       "",
-      "  ./weir bench                    everything, about ten minutes on a quiet machine",
-      "  ./weir bench --only tpch,load   some of it",
-      "  ./weir bench --quick            shows that it works; the numbers mean nothing"
+      "  ./weir bench                    default benchmarks; about ten minutes on an "
+          + "idle machine",
+      "  ./weir bench --only tpch,load   selected benchmarks",
+      "  ./weir bench --quick            smoke test; the timings are meaningless"
     })
 public final class WeirBench implements Callable<Integer> {
   private static final List<Figure> FIGURES =
@@ -59,16 +61,17 @@ public final class WeirBench implements Callable<Integer> {
   @Option(
       names = "--only",
       split = ",",
-      paramLabel = "FIGURE",
+      paramLabel = "BENCHMARK",
       description =
-          "Only these of: load, stream, tpch, tpcds, planning, charts, restart, page, bucket;"
-              + " peers, outside, clone and clone-empty run only so.")
+          "Benchmarks to run: load, stream, tpch, tpcds, planning, charts, restart, "
+              + "page, bucket. The benchmarks peers, outside, clone and clone-empty run only "
+              + "when listed here.")
   List<String> only = List.of();
 
-  @Option(names = "--quick", description = "Tiny data and one round.")
+  @Option(names = "--quick", description = "Use tiny data sets and a single round.")
   boolean quick;
 
-  /** Starts it. */
+  /** Runs the command and exits with its status. */
   public static void main(String[] args) {
     Locale.setDefault(Locale.ROOT);
     System.setProperty("slf4j.internal.verbosity", "ERROR");
@@ -85,17 +88,18 @@ public final class WeirBench implements Callable<Integer> {
         report.lines().stream()
             .anyMatch(
                 line ->
-                    line.what().contains("answers equal to")
+                    line.what().contains("results equal to")
                         && line.verdict() == Line.Verdict.MISSED);
     return failed > 0 || wrong ? 1 : 0;
   }
 
-  /** Measures what was asked for; the number of figures that broke. */
+  /** Runs the selected benchmarks and returns how many failed. */
   int run(Report report) throws Exception {
     List<String> names = FIGURES.stream().map(Figure::name).toList();
     for (String name : only) {
       if (!names.contains(name)) {
-        throw new IllegalArgumentException("there is no figure '" + name + "', only " + names);
+        throw new IllegalArgumentException(
+            "unknown benchmark '" + name + "'; expected one of " + names);
       }
     }
     int failed = 0;
@@ -118,7 +122,8 @@ public final class WeirBench implements Callable<Integer> {
       String text = String.valueOf(failure.getMessage());
       run.report().progress(figure.name() + " failed: " + text);
       run.report()
-          .add(Line.notMeasured(figure.name(), text.lines().findFirst().orElse("it failed")));
+          .add(
+              Line.notMeasured(figure.name(), text.lines().findFirst().orElse("benchmark failed")));
       return 1;
     }
   }

@@ -1,4 +1,4 @@
-/** The command {@code weir bench}. */
+/** The {@code weir bench} command. */
 @NullMarked
 package dev.weir.bench.cli;
 

@@ -13,13 +13,13 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 
 /**
- * Folders that are costly to make, kept under a hash of what they were made from. A folder appears
- * whole or not at all; two runs at once both make it and one is kept.
+ * Caches directories that are expensive to generate, keyed by a hash of their inputs. Directories
+ * appear atomically; if two runs generate the same directory concurrently, one copy is discarded.
  *
- * @param root made when it is needed
+ * @param root the cache directory, created on demand
  */
 public record Cache(Path root) {
-  /** The user's: {@code $XDG_CACHE_HOME/weir}, otherwise {@code ~/.cache/weir}. */
+  /** Returns the user's cache: {@code $XDG_CACHE_HOME/weir}, or else {@code ~/.cache/weir}. */
   public static Cache ofUser() {
     String xdg = System.getenv("XDG_CACHE_HOME");
     Path base =
@@ -29,16 +29,16 @@ public record Cache(Path root) {
     return new Cache(base.resolve("weir"));
   }
 
-  /** Fills an empty folder. */
+  /** Fills an empty directory. */
   public interface Maker {
     void make(Path folder) throws IOException;
   }
 
   /**
-   * The folder made from {@code recipe}.
+   * Returns the cached directory for {@code recipe}, generating it if absent.
    *
-   * @param name for people who look into the cache
-   * @param recipe all that the content depends on
+   * @param name human-readable prefix of the directory name
+   * @param recipe all inputs that determine the content
    */
   public Path folder(String name, String recipe, Maker maker) throws IOException {
     Path folder = root.resolve(name + "-" + hash(recipe));
@@ -56,7 +56,7 @@ public record Cache(Path root) {
     return folder;
   }
 
-  /** Removes a folder and what is in it; nothing when it is not there. */
+  /** Deletes a directory recursively if it exists. */
   public static void deleteTree(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;

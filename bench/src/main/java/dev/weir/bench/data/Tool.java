@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program of the machine to its end. */
+/** Runs an external command and waits for it to exit. */
 public final class Tool {
   private Tool() {}
 
-  /** As the other {@code run}, with this JVM's environment. */
+  /** Runs {@code command} in {@code folder} with this JVM's environment. */
   public static void run(Path folder, int secondsMax, List<String> command) throws IOException {
     run(folder, secondsMax, command, Map.of());
   }
@@ -19,8 +19,9 @@ public final class Tool {
   /**
    * Runs {@code command} in {@code folder}.
    *
-   * @param environment variables besides those of this JVM
-   * @throws IOException with the end of its output when it fails or takes too long
+   * @param environment variables to add to this JVM's environment
+   * @throws IOException if the command times out or fails; on failure the message includes the tail
+   *     of its output
    */
   public static void run(
       Path folder, int secondsMax, List<String> command, Map<String, String> environment)
@@ -31,13 +32,13 @@ public final class Tool {
       builder.environment().putAll(environment);
       Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
       if (!awaitEnd(process, secondsMax)) {
-        throw new IOException(command.getFirst() + " took more than " + secondsMax + " s");
+        throw new IOException(command.getFirst() + " timed out after " + secondsMax + " s");
       }
       if (process.exitValue() != 0) {
         String output = Files.readString(log);
         throw new IOException(
             String.join(" ", command)
-                + " ended with "
+                + " exited with code "
                 + process.exitValue()
                 + ":\n"
                 + output.substring(Math.max(0, output.length() - 4000)));

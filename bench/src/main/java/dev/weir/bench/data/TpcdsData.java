@@ -10,18 +10,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tables and queries of TPC-DS, as an old release of DuckDB's Python package has both of them
- * built in, in a virtual environment.
+ * Generates the TPC-DS tables and queries. Uses an old release of DuckDB's Python package, which
+ * bundles both, in a virtual environment.
  */
 public final class TpcdsData {
   private static final String GENERATOR = "duckdb==0.8.1";
   private static final int SECONDS_MAX = 900;
   private static final String QUERIES = "queries.json";
 
-  /** TPC-H has another table customer, and both are in one namespace. */
+  /**
+   * Replacement name for {@code customer}, which would collide with the TPC-H table in the same
+   * namespace.
+   */
   private static final String CUSTOMER = "ds_customer";
 
-  /** Takes the scale factor and the name of a table; leaves its files in the working directory. */
+  /**
+   * Takes the scale factor and the customer table's name as arguments and writes its files to the
+   * working directory.
+   */
   private static final String SCRIPT =
       """
       import duckdb, json, sys
@@ -34,7 +40,7 @@ public final class TpcdsData {
       json.dump({"q%02d" % number: text for number, text in queries}, open("queries.json", "w"))
       """;
 
-  /** The tables with their primary keys. */
+  /** Primary key columns by table name. */
   public static final Map<String, List<String>> PRIMARY_KEYS =
       Map.ofEntries(
           Map.entry("call_center", List.of("cc_call_center_sk")),
@@ -65,9 +71,9 @@ public final class TpcdsData {
   private TpcdsData() {}
 
   /**
-   * The folder with {@code TABLE.parquet} for each table.
+   * Returns a directory that contains {@code TABLE.parquet} for each table.
    *
-   * @param scaleFactor such as {@code 0.1}
+   * @param scaleFactor for example {@code 0.1}
    */
   public static Path folder(Cache cache, String scaleFactor) throws IOException {
     return cache.folder(
@@ -80,7 +86,7 @@ public final class TpcdsData {
         });
   }
 
-  /** The 99 queries by their names. */
+  /** Returns the 99 queries, keyed by name. */
   public static Map<String, String> queries(Path folder) throws IOException {
     Map<String, String> queries =
         JsonMappers.STRICT.readValue(
@@ -88,7 +94,7 @@ public final class TpcdsData {
             new TypeReference<LinkedHashMap<String, String>>() {});
     queries.replaceAll(
         (name, text) ->
-            // One calls a table AT, which has become a word of SQL since.
+            // One query uses AT as a table alias, which is a keyword in current DuckDB.
             text.replace(") AT,", ") AS am,").replaceAll("(?i)\\bcustomer\\b", CUSTOMER));
     return queries;
   }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The TPC-H tables as Parquet files, made by the PyPI package {@code tpchgen-cli} in a virtual
- * environment.
+ * Generates the TPC-H tables as Parquet files, using the PyPI package {@code tpchgen-cli} in a
+ * virtual environment.
  */
 public final class TpchData {
   private static final String GENERATOR = "tpchgen-cli==4.0.0";
   private static final int SECONDS_MAX = 900;
 
-  /** The tables with their primary keys, referenced ones first. */
+  /** Primary key columns by table name. */
   public static final Map<String, List<String>> PRIMARY_KEYS =
       Map.ofEntries(
           Map.entry("region", List.of("r_regionkey")),
@@ -30,9 +30,9 @@ public final class TpchData {
   private TpchData() {}
 
   /**
-   * The folder with {@code TABLE.parquet} for each table.
+   * Returns a directory that contains {@code TABLE.parquet} for each table.
    *
-   * @param scaleFactor as the generator takes it: {@code 1}, {@code 0.01}
+   * @param scaleFactor for example {@code 1} or {@code 0.01}
    */
   public static Path folder(Cache cache, String scaleFactor) throws IOException {
     return cache.folder(
@@ -46,7 +46,7 @@ public final class TpchData {
           Tool.run(folder, SECONDS_MAX, command);
           for (String table : PRIMARY_KEYS.keySet()) {
             if (!Files.exists(folder.resolve(table + ".parquet"))) {
-              throw new IOException("the generator made no " + table + ".parquet");
+              throw new IOException("tpchgen-cli did not produce " + table + ".parquet");
             }
           }
         });

@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Python virtual environments with pinned packages. */
+/** Creates Python virtual environments with pinned packages. */
 public final class Venv {
   private static final int SECONDS_MAX = 600;
 
   private Venv() {}
 
   /**
-   * The environment with these packages, made by the machine's {@code python3} and pip. It is made
-   * in place, because its scripts know where they are.
+   * Returns an environment with the given packages, created with the system's {@code python3} and
+   * pip. It is created at its final location because its scripts contain absolute paths.
    *
-   * @param requirements {@code NAME==VERSION}
+   * @param requirements packages as {@code NAME==VERSION}
    */
   public static Path folder(Cache cache, List<String> requirements) throws IOException {
     Path marker =

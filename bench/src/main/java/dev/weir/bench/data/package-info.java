@@ -1,4 +1,4 @@
-/** Data sets and tools, fetched once and kept outside of the clone. */
+/** Benchmark data sets and tools, downloaded once and cached outside the repository. */
 @NullMarked
 package dev.weir.bench.data;
 

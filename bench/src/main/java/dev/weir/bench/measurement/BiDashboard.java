@@ -6,13 +6,15 @@ import dev.weir.bench.weir.RestClient;
 import java.io.IOException;
 import java.util.Map;
 
-/** A dashboard whose charts are tables, one for each statement, so that the chart door runs it. */
+/**
+ * A dashboard with one table chart per query, used to run the queries through the chart endpoint.
+ */
 final class BiDashboard {
   private static final String SLUG = "weir-bench";
 
   private BiDashboard() {}
 
-  /** Makes it, or makes it anew. */
+  /** Creates or replaces the dashboard. */
   static void save(RestClient rest, Map<String, String> statements) throws IOException {
     ObjectNode resource = RestClient.JSON.createObjectNode();
     resource.put("apiVersion", "weir.dev/v1alpha1").put("kind", "Dashboard");
@@ -34,7 +36,7 @@ final class BiDashboard {
     rest.put("/api/v1/dashboards/" + SLUG, "application/json", resource.toString());
   }
 
-  /** Where the rows of a statement's chart are asked for. */
+  /** Returns the path of the data endpoint for a query's chart. */
   static String path(String statement) {
     return "/api/v1/dashboards/" + SLUG + "/charts/" + chartOf(statement) + "/data";
   }

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * TPC-H over a bucket that is ten milliseconds away: what a node fetches that has nothing of it
- * yet, how long that takes, and how long one row takes by its key.
+ * Runs TPC-H on a bucket with 10 ms of latency. Measures the bytes fetched and the time taken with
+ * a cold cache, and the latency of primary key lookups.
  */
 public final class BucketFigure implements Figure {
   private static final int LATENCY_MILLIS = 10;
@@ -41,20 +41,20 @@ public final class BucketFigure implements Figure {
   private static final int KEY_REQUESTS_MAX = 3;
   private static final long KEY_BYTES_MAX = 1_000_000;
 
-  /** Of tables that rows are looked up in by their keys. */
+  /** Row group size of the table used for primary key lookups. */
   private static final int GROUP_ROWS = 16_384;
 
-  /** Ending of the names of tables that are there to be asked before it counts. */
+  /** Name suffix of the small tables used for warm-up queries. */
   private static final String SMALL = "_small";
 
   private static final String TABLES =
       "\\b(" + String.join("|", TpchData.PRIMARY_KEYS.keySet()) + ")\\b";
   private static final int LAPS = 8;
 
-  /** Look-ups before it counts: until the JVM has compiled what they go through. */
+  /** Number of warm-up lookups, enough for the JIT to compile the lookup path. */
   private static final int LOOK_UPS = 5_000;
 
-  /** Those that read some of all tables; each starts with nothing there. */
+  /** Queries that together cover all tables. Each runs alone with a cold cache. */
   private static final List<String> ALONE = List.of("q01", "q03", "q06", "q11", "q14", "q22");
 
   @Override
@@ -113,7 +113,10 @@ public final class BucketFigure implements Figure {
     duck.table("by_key", List.of(files.resolve("orders.parquet")));
   }
 
-  /** A Weir that has nothing of its tables, but has answered the same about other ones. */
+  /**
+   * Starts Weir with an empty file cache and warms up its JVM with the same queries on the small
+   * tables.
+   */
   private static WeirProcess cold(BenchRun run, Path data, Map<String, String> far)
       throws Exception {
     Cache.deleteTree(data.resolve("scratch").resolve("files"));
@@ -149,7 +152,7 @@ public final class BucketFigure implements Figure {
     run.report()
         .add(
             new Line(
-                "bucket, nothing there yet: bytes fetched",
+                "bucket, cold cache: bytes fetched",
                 String.format(Locale.ROOT, "%.1f MB", fetched / 1e6),
                 String.format(Locale.ROOT, "column chunks read %.1f MB", needed / 1e6),
                 String.format(Locale.ROOT, "%.2f", ratio),
@@ -177,10 +180,14 @@ public final class BucketFigure implements Figure {
       run.report()
           .add(
               new Line(
-                  "bucket, nothing there yet: TPC-H's 22 queries once",
+                  "bucket, cold cache: one pass of the 22 TPC-H queries",
                   String.format(Locale.ROOT, "%.0f ms", cold),
                   String.format(
-                      Locale.ROOT, "%.1f × warm %.0f ms + line %.0f ms", COLD_TARGET, warm, line),
+                      Locale.ROOT,
+                      "%.1f × warm %.0f ms + transfer %.0f ms",
+                      COLD_TARGET,
+                      warm,
+                      line),
                   String.format(Locale.ROOT, "%.2f", ratio),
                   "≤ 1",
                   ratio <= 1 ? Line.Verdict.MET : Line.Verdict.MISSED));
@@ -233,16 +240,16 @@ public final class BucketFigure implements Figure {
       run.report()
           .add(
               new Line(
-                  "bucket, one row by its key, as it comes",
+                  "bucket, primary key lookup, default settings",
                   samples.get(0).millis(),
-                  "DuckDB's table without an index " + samples.get(1).millis(),
+                  "DuckDB table without an index " + samples.get(1).millis(),
                   String.format(Locale.ROOT, "%.2f", ratio),
                   String.format(Locale.ROOT, "≤ %.0f, ≤ %.0f ms", KEY_TARGET, KEY_MILLIS_MAX),
                   met ? Line.Verdict.MET : Line.Verdict.MISSED));
     }
   }
 
-  /** Another comment each time, which is another text but for the cache of results. */
+  /** Returns a lookup query with a unique text, which bypasses the result cache. */
   private static String byKey(long key) {
     return new FreshStatement("SELECT * FROM by_key WHERE o_orderkey = " + key).next();
   }
@@ -252,8 +259,8 @@ public final class BucketFigure implements Figure {
     run.report()
         .add(
             Line.absolute(
-                "bucket, one row by its key, nothing there yet, "
-                    + (look == 0 ? "not even metadata" : "look-up " + (look + 1)),
+                "bucket, primary key lookup, cold cache, "
+                    + (look == 0 ? "no cached metadata" : "lookup " + (look + 1)),
                 String.format(
                     Locale.ROOT, "%d requests, %d kB, %.0f ms", requests, bytes / 1000, millis),
                 "≤ " + KEY_REQUESTS_MAX + " requests, ≤ 1 MB",

@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** How many cached answers a second the chart door gives to eight clients. */
+/** Measures the throughput of cached responses from the chart endpoint with eight clients. */
 final class CachedRate {
   private static final int CLIENTS = 8;
   private static final double TARGET = 2000;
@@ -33,14 +33,14 @@ final class CachedRate {
     for (int round = 0; round < run.choose(4, 1); round++) {
       rates.add(answersPerSecond(TimeUnit.SECONDS.toNanos(seconds)));
     }
-    // The first round warms up.
+    // Discard the first round as warm-up.
     List<Double> counted = rates.size() > 1 ? rates.subList(1, rates.size()) : rates;
     List<Double> sorted = counted.stream().sorted().toList();
     double median = sorted.get((sorted.size() - 1) / 2);
     run.report()
         .add(
             Line.absolute(
-                "cached answers/s with " + CLIENTS + " clients, median (min / max)",
+                "cached responses/s with " + CLIENTS + " clients, median (min / max)",
                 String.format(
                     Locale.ROOT,
                     "%,.0f/s (%,.0f / %,.0f)",

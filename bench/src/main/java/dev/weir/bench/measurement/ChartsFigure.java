@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Twelve BI queries over flights through the chart door: what it adds to the time that DuckDB
- * itself takes over the same files, and what a cached answer takes.
+ * Runs twelve BI queries on flights through the chart endpoint. Measures the overhead over plain
+ * DuckDB on the same files, and the latency of cached responses.
  */
 public final class ChartsFigure implements Figure {
   private static final double ADDED_MILLIS_MAX = 5;
@@ -53,7 +53,7 @@ public final class ChartsFigure implements Figure {
     }
   }
 
-  /** So many calls that the JVMs have compiled what every call goes through. */
+  /** Sends enough requests for the JIT to compile the request path in both JVMs. */
   private static void warm(BenchRun run, Map<String, String> statements, ChartConnection charts)
       throws Exception {
     for (int round = 0; round < run.choose(60, 1); round++) {
@@ -63,7 +63,7 @@ public final class ChartsFigure implements Figure {
     }
   }
 
-  /** What the door adds to the time that the engine itself took, as each answer tells it. */
+  /** Measures the endpoint's overhead over the engine time reported in each response. */
   private static void measureUncached(
       BenchRun run, Map<String, String> statements, ChartConnection charts) throws Exception {
     int rounds = run.choose(20, 1);
@@ -89,13 +89,13 @@ public final class ChartsFigure implements Figure {
     run.report()
         .add(
             Line.absolute(
-                "chart door uncached, over the engine's own time, p50 (min / max)",
+                "chart endpoint, uncached, overhead over engine time, p50 (min / max)",
                 spread(added),
                 "≤ +5 ms",
                 median(added) <= ADDED_MILLIS_MAX));
   }
 
-  /** The same beside DuckDB itself over the same files. */
+  /** Compares uncached requests with plain DuckDB on the same files. */
   private static void compareUncached(
       BenchRun run, Map<String, String> statements, ChartConnection charts, DuckPeer duck)
       throws Exception {
@@ -124,7 +124,7 @@ public final class ChartsFigure implements Figure {
     run.report()
         .add(
             new Line(
-                "chart door uncached, beside DuckDB on the same files, sum of 12 medians",
+                "chart endpoint, uncached, vs. DuckDB on the same files, sum of 12 " + "medians",
                 String.format(Locale.ROOT, "%.0f ms", weirSum),
                 String.format(Locale.ROOT, "DuckDB %.0f ms", duckSum),
                 String.format(Locale.ROOT, "%.2f", weirSum / duckSum),
@@ -135,7 +135,7 @@ public final class ChartsFigure implements Figure {
   private static byte[] uncached(ChartConnection charts, String path) throws IOException {
     byte[] answer = charts.post(path, UNCACHED);
     if (charts.cacheHit()) {
-      throw new IOException("an uncached chart came from the cache");
+      throw new IOException("a chart request with refresh=true was served from the cache");
     }
     return answer;
   }
@@ -163,7 +163,7 @@ public final class ChartsFigure implements Figure {
                       () -> {
                         charts.post(path, CACHED);
                         if (!charts.cacheHit()) {
-                          throw new IOException(path + " was not answered from the cache");
+                          throw new IOException(path + " was not served from the cache");
                         }
                       }))
               .getFirst();
@@ -173,7 +173,7 @@ public final class ChartsFigure implements Figure {
     run.report()
         .add(
             Line.absolute(
-                "chart door cached, p50 (min / max of the queries)",
+                "chart endpoint, cached, p50 (min / max of the queries)",
                 spread(medians),
                 "≤ 2 ms",
                 p50 <= CACHED_MILLIS_MAX));

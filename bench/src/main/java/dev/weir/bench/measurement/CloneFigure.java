@@ -15,16 +15,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * From a clean clone of this repository's last commit to the sign-in link of the flights example,
- * with the machine's dependency caches or with empty ones. Takes minutes, so it runs only when it
- * is asked for.
+ * Measures the time from a clean clone of the last commit to the sign-in link of the flights
+ * example. Takes minutes, so it runs only on request.
  */
 public final class CloneFigure implements Figure {
   private static final int SECONDS_MAX = 3600;
 
   private final boolean emptyCaches;
 
-  /** With empty dependency caches, or with those of the machine. */
+  /**
+   * Creates the benchmark.
+   *
+   * @param emptyCaches whether to start with empty dependency caches instead of the machine's
+   */
   public CloneFigure(boolean emptyCaches) {
     this.emptyCaches = emptyCaches;
   }
@@ -62,10 +65,10 @@ public final class CloneFigure implements Figure {
 
   private Map<String, String> environment(Path folder) {
     Map<String, String> environment = new HashMap<>();
-    // The clone is built whatever the bench itself was started with.
+    // Build the clone even if the benchmark itself was started with WEIR_NO_BUILD.
     environment.put("WEIR_NO_BUILD", "");
     if (emptyCaches) {
-      // Settings, as mirrors, stay those of the user; only what was fetched is hidden.
+      // Hide only downloaded artifacts. User settings such as mirrors still apply.
       environment.put("MAVEN_ARGS", "-Dmaven.repo.local=" + folder.resolve("m2"));
       environment.put("npm_config_cache", folder.resolve("npm").toString());
       environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whether Weir answers as DuckDB does over the same files. Stateless. */
+/** Checks that Weir returns the same results as DuckDB on the same files. Stateless. */
 final class Conformance {
   private Conformance() {}
 
   /**
-   * Loads the tables that are not there yet, and shows all of them to DuckDB.
+   * Loads missing tables into Weir and creates a DuckDB view over each table's files.
    *
-   * @param data has {@code TABLE.parquet} for each
-   * @param primaryKeys of the tables
+   * @param data directory that contains {@code TABLE.parquet} for each table
+   * @param primaryKeys primary key columns by table name
    */
   static void load(
       BenchRun run,
@@ -36,9 +36,9 @@ final class Conformance {
   }
 
   /**
-   * Loads the tables that are not there yet.
+   * Loads missing tables into Weir.
    *
-   * @param suffix of their names
+   * @param suffix appended to each table name
    */
   static void fill(
       BenchRun run,
@@ -62,9 +62,9 @@ final class Conformance {
   }
 
   /**
-   * Asks both, and reports how many answers are equal.
+   * Runs each query on both engines and reports how many results are equal.
    *
-   * @param suite starts the line of the report
+   * @param suite label of the report line
    */
   static void compare(
       BenchRun run, String suite, FlightDoor weir, DuckPeer duck, Map<String, String> statements)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The file that the flights example loads, where Weir has put it when it applied the example. */
+/** Locates the source file that Weir downloaded when it applied the flights example. */
 final class FlightsFile {
   private static final Pattern SOURCE = Pattern.compile("source: npm:(\\S+?@[^/\\s]+)/(\\S+)");
 
@@ -18,11 +18,11 @@ final class FlightsFile {
     String table = Files.readString(BenchRun.flightsExample().resolve("table.yaml"));
     Matcher source = SOURCE.matcher(table);
     if (!source.find()) {
-      throw new IOException("examples/flights/table.yaml names no npm source");
+      throw new IOException("examples/flights/table.yaml has no npm source");
     }
     Path file = cache.root().resolve("npm").resolve(source.group(1)).resolve(source.group(2));
     if (!Files.exists(file)) {
-      throw new IOException("Weir did not keep the example's file at " + file);
+      throw new IOException("the flights example's source file is not cached at " + file);
     }
     return file;
   }

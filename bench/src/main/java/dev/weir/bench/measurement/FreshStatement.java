@@ -1,9 +1,9 @@
 package dev.weir.bench.measurement;
 
 /**
- * The same question in a text that was never asked before, so that a result cache, which is exact,
- * has no answer to it. Each text has an unused common table expression of another name, which costs
- * nothing to run; all contenders are given such texts. Not thread-safe.
+ * Generates equivalent variants of a query that bypass the result cache. Each variant adds a
+ * uniquely named, unused common table expression, which has no execution cost. All contenders
+ * receive such variants. Not thread-safe.
  */
 final class FreshStatement {
   private static int serial;

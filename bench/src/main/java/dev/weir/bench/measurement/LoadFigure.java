@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Loading the flights file into a table sorted by its key, through the upload door, until it is
- * committed and can be queried; against DuckDB writing the same file as sorted Parquet.
+ * Measures an upload of the flights file into a table sorted by key, until the commit is visible to
+ * queries. The peer is DuckDB writing the same file as sorted Parquet.
  */
 public final class LoadFigure implements Figure {
   private static final double TARGET_ROWS_PER_SECOND = 1_000_000;

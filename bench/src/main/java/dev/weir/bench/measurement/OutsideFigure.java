@@ -21,8 +21,8 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A join of a small table of the warehouse with a large one of a PostgreSQL on this machine, which
- * filters it; against the same join inside of that database.
+ * Measures a join of a small warehouse table with a large, filtered table in a local PostgreSQL
+ * server. The peer is the same join run inside PostgreSQL.
  */
 public final class OutsideFigure implements Figure {
   private static final double TARGET_RATIO = 1.3;
@@ -49,7 +49,8 @@ public final class OutsideFigure implements Figure {
     try (EmbeddedPostgres server = EmbeddedPostgres.start();
         Connection direct = server.getPostgresDatabase().getConnection();
         RestClient rest = run.rest()) {
-      run.report().progress(String.format(Locale.ROOT, "  outside: filling %,d rows", rows));
+      run.report()
+          .progress(String.format(Locale.ROOT, "  external join: inserting %,d rows", rows));
       fill(direct, rows);
       connect(run.weir().objects().resolveSibling("secrets"), rest, server.getPort());
       AtomicReference<JsonNode> over = new AtomicReference<>();
@@ -65,7 +66,7 @@ public final class OutsideFigure implements Figure {
       rest.run("DROP TABLE bench_cities");
       rest.run("DROP CONNECTION bench_outside");
       if (!over.get().toString().equals(inside.get().toString())) {
-        throw new IOException("the answers differ: " + over + " and " + inside);
+        throw new IOException("the results differ: " + over + " and " + inside);
       }
       addLine(run, rows, samples.get(0), samples.get(1));
     }
@@ -116,9 +117,12 @@ public final class OutsideFigure implements Figure {
     run.report()
         .add(
             new Line(
-                String.format(Locale.ROOT, "join over a connection, %,d rows, 1 in 1,000", rows),
+                String.format(
+                    Locale.ROOT,
+                    "join with an external table, %,d rows, selectivity 1 in 1,000",
+                    rows),
                 over.millis(),
-                "inside of PostgreSQL " + inside.millis(),
+                "inside PostgreSQL " + inside.millis(),
                 String.format(Locale.ROOT, "%.2f", ratio),
                 "≤ 1.3",
                 ratio <= TARGET_RATIO ? Line.Verdict.MET : Line.Verdict.MISSED));

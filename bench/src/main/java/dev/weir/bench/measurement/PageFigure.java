@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The flights dashboard in a browser that has never seen Weir: time to the last chart, size of the
- * scripts as sent, and requests. Runs {@code page.mjs} with the Playwright of the web module in the
- * machine's own Chromium.
+ * Loads the flights dashboard in a browser with an empty cache. Measures the time to the last
+ * chart, the transferred script size and the number of requests. Runs {@code page.mjs} with the web
+ * module's Playwright and the system's Chromium.
  */
 public final class PageFigure implements Figure {
   private static final double SECONDS_MAX = 1.0;
@@ -45,7 +45,7 @@ public final class PageFigure implements Figure {
           .add(
               Line.notMeasured(
                   "dashboard page, cold browser",
-                  "no Chromium (Debian: apt-get install chromium)"));
+                  "Chromium is not installed (on Debian: apt-get install chromium)"));
       return;
     }
     Path ui = WeirProcess.root().resolve("web/ui");
@@ -80,7 +80,7 @@ public final class PageFigure implements Figure {
       Process node = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
       if (!node.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS)) {
         node.destroyForcibly();
-        throw new IOException("the browser took longer than " + RUN_SECONDS_MAX + " s");
+        throw new IOException("the browser timed out after " + RUN_SECONDS_MAX + " s");
       }
       if (node.exitValue() != 0) {
         throw new IOException("the browser failed: " + Files.readString(output));
@@ -97,14 +97,14 @@ public final class PageFigure implements Figure {
     run.report()
         .add(
             Line.absolute(
-                "dashboard page, cold browser, to the last of " + charts + " charts",
+                "dashboard page, cold browser, time to render " + charts + " charts",
                 samples.millis(),
                 "≤ 1.0 s",
                 samples.median() / 1e9 <= SECONDS_MAX));
     run.report()
         .add(
             Line.absolute(
-                "dashboard page, script as sent",
+                "dashboard page, transferred script size",
                 String.format(Locale.ROOT, "%,d KB", scriptBytes / 1024),
                 "≤ 800 KB",
                 scriptBytes <= SCRIPT_BYTES_MAX));

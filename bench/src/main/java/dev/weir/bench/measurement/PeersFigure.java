@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * TPC-H against other engines over the generator's Parquet files: whatever of them can be
- * installed, each statement in turns. Best of some rounds, so that a disturbance counts nothing.
+ * Compares Weir on TPC-H with every other engine that can be installed. The other engines read the
+ * generator's Parquet files. The engines alternate on each query, and the best of several rounds
+ * counts, to exclude noise.
  */
 public final class PeersFigure implements Figure {
   private static final int ROUNDS = 3;
@@ -100,7 +101,7 @@ public final class PeersFigure implements Figure {
     run.report()
         .add(
             new Line(
-                "TPC-H against %s, which runs %d of %d"
+                "TPC-H against %s, which supports %d of %d queries"
                     .formatted(engine, answered, statements.size()),
                 String.format(Locale.ROOT, "%.0f ms, %.1f CPU s", sums[0] * 1e3, sums[1]),
                 String.format(

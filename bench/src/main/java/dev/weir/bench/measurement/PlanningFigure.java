@@ -9,11 +9,11 @@ import dev.weir.bench.weir.RestClient;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** How long a query over a table of ten thousand files takes until it runs. */
+/** Measures query planning time on a table with 10,000 files. */
 public final class PlanningFigure implements Figure {
   private static final double MILLIS_MAX = 20;
 
-  /** The smallest row group there is, and a file each. */
+  /** Rows per file: one row group of the minimum size. */
   private static final int FILE_ROWS = 2_048;
 
   @Override

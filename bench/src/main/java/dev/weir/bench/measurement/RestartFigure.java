@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * From {@code weir up} on a data folder with the flights example to the first answer of its
- * dashboard, and the memory of the process when every chart was answered.
+ * Measures the time from {@code weir up} on an existing flights data directory to the first chart
+ * response, and the resident memory after all charts have loaded.
  */
 public final class RestartFigure implements Figure {
   private static final double SECONDS_MAX = 4;
@@ -80,7 +80,7 @@ public final class RestartFigure implements Figure {
     run.report()
         .add(
             Line.absolute(
-                "restart to first dashboard answer, min / median / max",
+                "restart to first dashboard response, min / median / max",
                 String.format(
                     Locale.ROOT,
                     "%.2f / %.2f / %.2f s",
@@ -92,7 +92,7 @@ public final class RestartFigure implements Figure {
     run.report()
         .add(
             resident < 0
-                ? Line.notMeasured("memory after the flights dashboard", "no /proc here")
+                ? Line.notMeasured("memory after the flights dashboard", "/proc is not available")
                 : Line.absolute(
                     "memory after the flights dashboard",
                     String.format(Locale.ROOT, "%.0f MB resident", resident / 1e6),

@@ -16,11 +16,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
-/** A result of ten million rows over Flight SQL, and what it does to the memory of the process. */
+/** Measures throughput and process memory while streaming ten million rows over Flight SQL. */
 public final class StreamFigure implements Figure {
   private static final double TARGET_BYTES_PER_SECOND = 200e6;
 
-  /** What a process may grow by while the result, several times larger, goes through it. */
+  /** Maximum memory growth while streaming a result several times this size. */
   private static final double FLAT_BYTES_MAX = 128e6;
 
   private static final long SAMPLE_MILLIS = 20;
@@ -85,7 +85,7 @@ public final class StreamFigure implements Figure {
       throws Exception {
     long before = run.weir().residentBytes();
     if (before < 0) {
-      run.report().add(Line.notMeasured("memory while streaming", "no /proc here"));
+      run.report().add(Line.notMeasured("memory while streaming", "/proc is not available"));
       return;
     }
     long peak = peakWhile(run.weir(), () -> weir.execute(statement.next(), batch -> {}));
@@ -93,7 +93,7 @@ public final class StreamFigure implements Figure {
     run.report()
         .add(
             Line.absolute(
-                "memory of the process while streaming",
+                "process memory while streaming",
                 String.format(
                     Locale.ROOT,
                     "%.0f MB before, %.0f MB peak, for a result of %.0f MB",

@@ -9,7 +9,7 @@ import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
 import java.nio.file.Path;
 
-/** The 99 queries of TPC-DS through Flight SQL: whether each is answered as DuckDB answers it. */
+/** Runs the 99 TPC-DS queries through Flight SQL and checks each result against DuckDB. */
 public final class TpcdsFigure implements Figure {
   @Override
   public String name() {
@@ -25,7 +25,7 @@ public final class TpcdsFigure implements Figure {
         DuckPeer duck = new DuckPeer(run.allocator())) {
       Conformance.load(run, rest, duck, data, TpcdsData.PRIMARY_KEYS);
       Conformance.compare(
-          run, "TPC-DS answers equal to DuckDB's", door, duck, TpcdsData.queries(data));
+          run, "TPC-DS results equal to DuckDB's", door, duck, TpcdsData.queries(data));
     }
   }
 }

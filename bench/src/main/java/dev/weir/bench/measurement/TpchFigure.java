@@ -23,19 +23,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The 22 queries of TPC-H through Flight SQL, warm, against DuckDB itself: once from the data files
- * of Weir's own tables, as DuckDB reads them, and once as Weir comes, when it has made hot what
- * keeps being read, against DuckDB's own tables, too. Weir's result cache is kept out by {@link
- * FreshStatement}.
+ * Compares the 22 TPC-H queries, run warm through Flight SQL, with plain DuckDB. The first pass
+ * disables the hot tier, and both engines read Weir's data files. The second uses default settings
+ * with a populated hot tier and also compares with native DuckDB tables. {@link FreshStatement}
+ * bypasses the result cache.
  */
 public final class TpchFigure implements Figure {
   private static final Map<String, String> NOTHING_HOT = Map.of("WEIR_HOT_BYTES", "0");
-  private static final String ANSWERS = "TPC-H answers equal to DuckDB's";
+  private static final String ANSWERS = "TPC-H results equal to DuckDB's";
   private static final double FILES_TARGET = 1.05;
   private static final double TARGET = 1.10;
   private static final double TABLES_TARGET = 1.15;
 
-  /** Laps in which nothing more becomes hot. */
+  /** Number of passes without a new promotion to the hot tier after which warm-up ends. */
   private static final int IDLE_LAPS_MAX = 15;
 
   @Override
@@ -47,7 +47,7 @@ public final class TpchFigure implements Figure {
   public void measure(BenchRun run) throws Exception {
     String scale = run.quick() ? "0.01" : "1";
     Map<String, String> statements = Statements.tpch(scale);
-    // A quick run does without a start of its own for this: what was just loaded is not hot yet.
+    // A quick run skips the extra restart: freshly loaded tables are not in the hot tier yet.
     Map<String, String> cold = run.quick() ? Map.of() : NOTHING_HOT;
     Path folder = Files.createTempDirectory("weir-bench-duckdb");
     try (DuckPeer files = new DuckPeer(run.allocator());
@@ -68,10 +68,11 @@ public final class TpchFigure implements Figure {
           FlightDoor weir = door(run, Map.of())) {
         warm(run, weir, List.of(files, tables), statements);
         heat(run, rest, weir, statements);
-        Conformance.compare(run, ANSWERS + " when hot", weir, files, statements);
+        Conformance.compare(run, ANSWERS + " with the hot tier", weir, files, statements);
         double[] millis = time(run, weir, List.of(files, tables), statements);
-        report(run, "as it comes", millis[0], millis[1], "DuckDB", TARGET);
-        report(run, "as it comes", millis[0], millis[2], "DuckDB's tables", TABLES_TARGET);
+        report(run, "default settings", millis[0], millis[1], "DuckDB", TARGET);
+        report(
+            run, "default settings", millis[0], millis[2], "native DuckDB tables", TABLES_TARGET);
       }
     } finally {
       Cache.deleteTree(folder);
@@ -84,8 +85,8 @@ public final class TpchFigure implements Figure {
   }
 
   /**
-   * So many calls that the JVMs have compiled what every call goes through, and the statements
-   * themselves often enough that what only they go through is not new.
+   * Warms up the JIT: first the common request path with a cheap query, then the paths specific to
+   * the benchmark queries.
    */
   private static void warm(
       BenchRun run, FlightDoor weir, List<DuckPeer> peers, Map<String, String> statements)
@@ -109,7 +110,7 @@ public final class TpchFigure implements Figure {
     }
   }
 
-  /** Asks until what the statements read is hot, but for what is not worth it. */
+  /** Repeats the queries until their data is in the hot tier or no more data is promoted. */
   private static void heat(
       BenchRun run, RestClient rest, FlightDoor weir, Map<String, String> statements)
       throws IOException {
@@ -124,7 +125,8 @@ public final class TpchFigure implements Figure {
       idle = left < cold ? 0 : idle;
       cold = left;
     }
-    run.report().progress("after %d more laps %d statements read data files".formatted(laps, cold));
+    run.report()
+        .progress("after %d more passes, %d queries still read data files".formatted(laps, cold));
   }
 
   private static long cold(RestClient rest, Map<String, String> statements) throws IOException {
@@ -142,7 +144,7 @@ public final class TpchFigure implements Figure {
     return cold;
   }
 
-  /** Sums of medians in milliseconds: of Weir, and of each peer. */
+  /** Returns the sum of median times in milliseconds, first for Weir and then for each peer. */
   private static double[] time(
       BenchRun run, FlightDoor weir, List<DuckPeer> peers, Map<String, String> statements)
       throws Exception {

@@ -1,4 +1,4 @@
-/** One class for each figure. */
+/** The benchmarks, one class each. */
 @NullMarked
 package dev.weir.bench.measurement;
 

@@ -9,14 +9,14 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of an answer as values, from Arrow batches. Not thread-safe. */
+/** A query result read from Arrow batches into comparable Java values. Not thread-safe. */
 public final class Answer {
-  /** Sums of doubles depend on the order of addition, which threads do not keep. */
+  /** Tolerance for sums of doubles, which vary with the order in which threads add them. */
   private static final double RELATIVE_ERROR_MAX = 1e-9;
 
   private final List<List<@Nullable Object>> rows = new ArrayList<>();
 
-  /** Adds the rows of a batch. */
+  /** Appends the rows of a batch. */
   public void add(VectorSchemaRoot batch) {
     for (int row = 0; row < batch.getRowCount(); row++) {
       List<@Nullable Object> values = new ArrayList<>();
@@ -32,18 +32,18 @@ public final class Answer {
   }
 
   /**
-   * The first difference, or empty. Rows are compared in an order of their own, because ORDER BY
-   * leaves ties open.
+   * Describes the first difference, or returns empty if the results are equal. Rows are sorted
+   * first because ORDER BY does not determine the order of ties.
    */
   public Optional<String> differenceTo(Answer other) {
     if (rows.size() != other.rows.size()) {
-      return Optional.of(rows.size() + " rows against " + other.rows.size());
+      return Optional.of(rows.size() + " rows, expected " + other.rows.size());
     }
     List<List<@Nullable Object>> mine = sorted(rows);
     List<List<@Nullable Object>> theirs = sorted(other.rows);
     for (int row = 0; row < mine.size(); row++) {
       if (!areEqual(mine.get(row), theirs.get(row))) {
-        return Optional.of(mine.get(row) + " against " + theirs.get(row));
+        return Optional.of(mine.get(row) + ", expected " + theirs.get(row));
       }
     }
     return Optional.empty();
@@ -67,7 +67,10 @@ public final class Answer {
     return rows.stream().sorted(Comparator.comparing(Answer::sortKey)).toList();
   }
 
-  /** Doubles by their leading digits, so that a rounding difference does not change the order. */
+  /**
+   * Builds a sort key that uses only the leading digits of doubles, so that rounding errors do not
+   * change the order.
+   */
   private static String sortKey(List<@Nullable Object> row) {
     StringBuilder key = new StringBuilder();
     for (Object value : row) {

@@ -15,7 +15,9 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.ipc.ArrowReader;
 import org.duckdb.DuckDBResultSet;
 
-/** DuckDB itself in this JVM, over Parquet files. Not thread-safe. */
+/**
+ * An in-process DuckDB instance that reads Parquet files, used as the baseline. Not thread-safe.
+ */
 public final class DuckPeer implements AutoCloseable {
   private static final long BATCH_ROWS = 65_536;
 
@@ -31,22 +33,22 @@ public final class DuckPeer implements AutoCloseable {
     this.connection = DriverManager.getConnection("jdbc:duckdb:" + file);
   }
 
-  /** With its tables in a new file. */
+  /** Creates an instance that stores its tables in a new database file. */
   public static DuckPeer inFile(BufferAllocator allocator, Path file) throws SQLException {
     return new DuckPeer(allocator, file.toString());
   }
 
-  /** What is done with each batch of an answer; the batch is gone afterwards. */
+  /** Consumes result batches. A batch is valid only during the call. */
   public interface BatchReader {
     void read(VectorSchemaRoot batch);
   }
 
-  /** Makes a view of that name over the files. */
+  /** Creates or replaces a view over the files. */
   public void view(String table, List<Path> files) throws SQLException {
     run("CREATE OR REPLACE VIEW " + table + " AS " + rowsOf(files));
   }
 
-  /** Makes a table of that name with the rows of the files, in its own format. */
+  /** Creates a native DuckDB table with the rows of the files. */
   public void table(String table, List<Path> files) throws SQLException {
     run("CREATE TABLE " + table + " AS " + rowsOf(files));
   }
@@ -57,14 +59,14 @@ public final class DuckPeer implements AutoCloseable {
         .collect(Collectors.joining(", ", "SELECT * FROM read_parquet([", "])"));
   }
 
-  /** Runs a statement without an answer. */
+  /** Executes a statement that returns no rows. */
   public void run(String statement) throws SQLException {
     try (Statement running = connection.createStatement()) {
       running.execute(statement);
     }
   }
 
-  /** Runs a statement and reads its whole answer as Arrow batches. */
+  /** Executes a query and passes every Arrow batch to {@code reader}. */
   public void execute(String statement, BatchReader reader) throws SQLException, IOException {
     try (Statement running = connection.createStatement();
         DuckDBResultSet rows = running.executeQuery(statement).unwrap(DuckDBResultSet.class);
@@ -75,14 +77,14 @@ public final class DuckPeer implements AutoCloseable {
     }
   }
 
-  /** The whole answer as values. */
+  /** Executes a query and returns its complete result. */
   public Answer answer(String statement) throws SQLException, IOException {
     Answer answer = new Answer();
     execute(statement, answer::add);
     return answer;
   }
 
-  /** The columns of a Parquet file as {@code name type} of a CREATE TABLE. */
+  /** Returns the columns of a Parquet file as a CREATE TABLE column list. */
   public String columnsOf(Path file) throws SQLException {
     StringBuilder columns = new StringBuilder();
     try (Statement running = connection.createStatement();

@@ -17,13 +17,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another engine as a Python package, in a process and a virtual environment of its own, over
- * Parquet files. Not thread-safe.
+ * A third-party engine that queries Parquet files from a Python process with its own virtual
+ * environment. Not thread-safe.
  */
 public final class PythonPeer implements AutoCloseable {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** The engines that there are, by the names that {@code peers.py} knows, with their packages. */
+  /** Python packages of each supported engine, keyed by the name used in {@code peers.py}. */
   public static final Map<String, List<String>> PACKAGES =
       Map.of(
           "datafusion", List.of("datafusion==55.0.0", "pyarrow==26.0.1"),
@@ -31,10 +31,10 @@ public final class PythonPeer implements AutoCloseable {
           "clickhouse", List.of("chdb==4.5.1"));
 
   /**
-   * What one statement took.
+   * The time taken by one query.
    *
-   * @param seconds from asking to the last row
-   * @param cpuSeconds of all threads
+   * @param seconds wall time from submission to the last row
+   * @param cpuSeconds CPU time summed over all threads
    */
   public record Took(double seconds, double cpuSeconds) {}
 
@@ -51,10 +51,10 @@ public final class PythonPeer implements AutoCloseable {
   }
 
   /**
-   * Installs an engine if it is not there, and starts it.
+   * Starts an engine, installing it first if necessary.
    *
-   * @param engine of {@link #PACKAGES}
-   * @param tables with their file
+   * @param engine a key of {@link #PACKAGES}
+   * @param tables Parquet file by table name
    */
   public static PythonPeer start(Cache cache, String engine, Map<String, Path> tables)
       throws IOException {
@@ -72,7 +72,7 @@ public final class PythonPeer implements AutoCloseable {
     return peer;
   }
 
-  /** Runs a statement to its end; null when the engine cannot. */
+  /** Runs a query to completion. Returns null if the engine reports an error. */
   public @Nullable Took run(String statement) throws IOException {
     questions.write(JSON.writeValueAsString(statement) + "\n");
     questions.flush();
@@ -85,7 +85,7 @@ public final class PythonPeer implements AutoCloseable {
   private JsonNode read() throws IOException {
     String line = answers.readLine();
     if (line == null) {
-      throw new IOException("the engine's process has ended");
+      throw new IOException("the peer engine's process has exited");
     }
     return JSON.readTree(line);
   }

@@ -1,4 +1,4 @@
-/** What Weir is measured against. */
+/** The engines that Weir is compared with. */
 @NullMarked
 package dev.weir.bench.peer;
 
