@@ -10,27 +10,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * {@code ./weir cluster}: a real Kubernetes for whoever develops Weir. Exit codes: 0 done, 1 the
- * command failed, 2 it was not understood.
+ * {@code ./weir cluster}: manages a local Kubernetes cluster for Weir development. Exit codes: 0
+ * success, 1 failure, 2 usage error.
  */
 @Command(
     name = "weir cluster",
     mixinStandardHelpOptions = true,
     usageHelpWidth = 100,
     description = {
-      "A real Kubernetes on this machine: control plane, nodes with pods, DNS. No Docker needed.",
-      "The first start builds it (with Go, up to 15 minutes); every later one takes seconds.",
+      "Run a local Kubernetes cluster with a control plane, nodes and DNS. Docker is "
+          + "not required.",
+      "The first start builds the binaries with Go (up to 15 minutes); later starts "
+          + "take seconds.",
       ""
     },
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {UpCommand.class, StatusCommand.class, DownCommand.class, HelpCommand.class},
     footer = {
       "",
-      "  sudo ./weir cluster up                     two nodes, called weir",
-      "  sudo ./weir cluster up --weir              with Weir's operator on it",
-      "  sudo ./weir cluster up --name b --nodes 3  another one beside it",
-      "  ./weir cluster up --nodes 0                API server and controllers alone; needs no"
-          + " root",
+      "  sudo ./weir cluster up                     a two-node cluster named weir",
+      "  sudo ./weir cluster up --weir              also install the Weir operator",
+      "  sudo ./weir cluster up --name b --nodes 3  a second cluster",
+      "  ./weir cluster up --nodes 0                control plane only; does not " + "require root",
       "  ./weir cluster status",
       "  sudo ./weir cluster down"
     })
@@ -40,7 +41,9 @@ public final class ClusterCommand {
       paramLabel = "NAME",
       defaultValue = "weir",
       scope = ScopeType.INHERIT,
-      description = "Which cluster (default: ${DEFAULT-VALUE}). Names keep clusters apart.")
+      description =
+          "Cluster name (default: ${DEFAULT-VALUE}). Clusters with different names are "
+              + "isolated.")
   String name = "weir";
 
   @Option(
@@ -48,11 +51,11 @@ public final class ClusterCommand {
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
       description =
-          "Where clusters live, each in a folder of its name (default:"
-              + " ~/.local/state/weir/clusters).")
+          "Parent directory of the cluster directories (default: "
+              + "~/.local/state/weir/clusters).")
   Path parent = ClusterSpec.defaultParent();
 
-  /** Runs one command and ends the JVM with its exit code. */
+  /** Runs a command and exits the JVM with its exit code. */
   public static void main(String[] args) {
     Launched.exit(new ClusterCommand(), args.length == 0 ? new String[] {"help"} : args);
   }

@@ -12,7 +12,8 @@ import picocli.CommandLine.ParentCommand;
     name = "down",
     mixinStandardHelpOptions = true,
     description =
-        "Stop a cluster and remove everything of it, its data included; also what a crash has left.")
+        "Stop a cluster and delete all its resources and data, including leftovers from"
+            + " a crash.")
 final class DownCommand implements Callable<Integer> {
   @ParentCommand ClusterCommand cluster = new ClusterCommand();
 
@@ -30,8 +31,9 @@ final class DownCommand implements Callable<Integer> {
             () ->
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
-                    "there is no cluster " + command.name + " in " + command.parent,
-                    "Start one with ./weir cluster up, or say with --name and --dir which you mean;"
-                        + " what sudo has started is in root's home."));
+                    "cluster " + command.name + " not found in " + command.parent,
+                    "Start a cluster with ./weir cluster up, or select one with --name "
+                        + "and --dir. Clusters started with sudo are in root's home "
+                        + "directory."));
   }
 }

@@ -11,37 +11,40 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./weir images}: the two images that a cluster needs, as files. Exit codes as cluster. */
+/**
+ * {@code ./weir images}: writes the operator and data plane images as archives. Exit codes are the
+ * same as for {@code ./weir cluster}.
+ */
 @Command(
     name = "weir images",
     mixinStandardHelpOptions = true,
     usageHelpWidth = 100,
     description = {
-      "Build the images of the operator and of the data plane as files. No Docker needed.",
-      "Every container runtime loads them: docker load, skopeo copy docker-archive:, ctr images import."
+      "Build the operator and data plane images as archives. Docker is not required.",
+      "Load them with docker load, skopeo copy docker-archive: or ctr images import."
     })
 public final class ImagesCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Folder for the files (default: target/images of the clone).")
+      description = "Output directory (default: target/images in the repository).")
   Path folder = Launched.root().resolve("target").resolve("images");
 
   @Option(
       names = "--repository",
       paramLabel = "NAME",
       defaultValue = "weir.dev",
-      description = "What the images' names begin with (default: ${DEFAULT-VALUE}).")
+      description = "Repository prefix of the image names (default: ${DEFAULT-VALUE}).")
   String repository = "weir.dev";
 
   @Option(
       names = "--tag",
       paramLabel = "TAG",
       defaultValue = "dev",
-      description = "Their version (default: ${DEFAULT-VALUE}).")
+      description = "Image tag (default: ${DEFAULT-VALUE}).")
   String tag = "dev";
 
-  /** Runs it and ends the JVM with its exit code. */
+  /** Runs the command and exits the JVM with its exit code. */
   public static void main(String[] args) {
     Launched.exit(new ImagesCommand(), args);
   }

@@ -8,18 +8,21 @@ import java.nio.file.Path;
 import java.util.Locale;
 import picocli.CommandLine;
 
-/** What the commands of this module share: where the clone is, and how they end. */
+/**
+ * The launch context shared by this module's commands: the repository root, error reporting and
+ * exit handling.
+ */
 final class Launched {
   private Launched() {}
 
-  /** Runs a command and ends the JVM with its exit code. */
+  /** Runs a command and exits the JVM with its exit code. */
   static void exit(Object command, String... args) {
     Locale.setDefault(Locale.ROOT);
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     System.exit(line(command).execute(args));
   }
 
-  /** A command whose failures are told as every command of Weir tells them. */
+  /** Creates a command line that reports failures in the same format as the Weir CLI. */
   static CommandLine line(Object command) {
     CommandLine line = new CommandLine(command);
     line.setExecutionExceptionHandler((failure, failed, result) -> report(failure));
@@ -39,16 +42,17 @@ final class Launched {
     return 1;
   }
 
-  /** The folder of the project, as the launcher says. */
+  /** Returns the repository root, as passed by the launcher script. */
   static Path root() {
     String clone = System.getProperty("weir.root");
     if (clone == null) {
-      throw new IllegalStateException("weir.root is missing: start this with ./weir");
+      throw new IllegalStateException(
+          "system property weir.root is not set: start this command with ./weir");
     }
     return Path.of(clone);
   }
 
-  /** The programs that belong to a cluster, built when they are first needed. */
+  /** Returns the cluster executables, which are built on first use. */
   static ClusterBinaries binaries() {
     return new ClusterBinaries(
         BuildCache.ofUser(), root().resolve("e2e/cluster/go"), new Progress(System.out));

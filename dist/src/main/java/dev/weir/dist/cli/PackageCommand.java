@@ -9,14 +9,18 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./weir package}: Weir for a laptop in one file. Exit codes as cluster. */
+/**
+ * {@code ./weir package}: builds the standalone distribution archive. Exit codes are the same as
+ * for {@code ./weir cluster}.
+ */
 @Command(
     name = "weir package",
     mixinStandardHelpOptions = true,
     usageHelpWidth = 100,
     description = {
-      "Make one file of everything that the command line needs, for machines with this system.",
-      "They need no JDK, no Node.js and no clone: unpack it and start weir."
+      "Build a self-contained archive of the Weir CLI for this operating system and "
+          + "architecture.",
+      "It needs no JDK, Node.js or source checkout: unpack it and run weir."
     })
 public final class PackageCommand implements Callable<Integer> {
   @Option(
@@ -25,7 +29,7 @@ public final class PackageCommand implements Callable<Integer> {
       description = "Folder for the file (default: server/target of the clone).")
   Path folder = Launched.root().resolve("server").resolve("target");
 
-  /** Runs it and ends the JVM with its exit code. */
+  /** Runs the command and exits the JVM with its exit code. */
   public static void main(String[] args) {
     Launched.exit(new PackageCommand(), args);
   }

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "status",
     mixinStandardHelpOptions = true,
-    description = "Show the parts of a cluster. Exit code 1 when one of them is not well.")
+    description = "Show the status of a cluster's components. Exits with 1 if any is unhealthy.")
 final class StatusCommand implements Callable<Integer> {
   @ParentCommand ClusterCommand cluster = new ClusterCommand();
 

@@ -21,9 +21,10 @@ import picocli.CommandLine.ParentCommand;
     name = "up",
     mixinStandardHelpOptions = true,
     description = {
-      "Start a cluster and wait until it can be used. It stays until ./weir cluster down.",
-      "Pods can only use images that the nodes know: there is no registry, and no way out.",
-      "With --weir they know those of this clone, and its operator is installed by Helm."
+      "Start a cluster and wait until it is ready. It runs until ./weir cluster down.",
+      "Pods can only use preloaded images: the cluster has no registry and no outbound "
+          + "network.",
+      "With --weir, the images of this checkout are preloaded and Helm installs the " + "operator."
     })
 final class UpCommand implements Callable<Integer> {
   @ParentCommand ClusterCommand cluster = new ClusterCommand();
@@ -32,7 +33,8 @@ final class UpCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "" + ClusterSpec.DEFAULT_NODES,
-      description = "How many nodes, up to 9; 0 for none (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of nodes, up to 9; 0 for a control plane only (default: ${DEFAULT-VALUE}).")
   int nodes = ClusterSpec.DEFAULT_NODES;
 
   @Option(names = "--weir", description = "Build Weir's images and install its operator.")
@@ -43,8 +45,8 @@ final class UpCommand implements Callable<Integer> {
     if (weir && nodes == 0) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "Weir needs a node to run on",
-          "Leave out --weir, or ask for a node.");
+          "--weir requires at least one node",
+          "Omit --weir, or set --nodes to 1 or more.");
     }
     Path clone = Launched.root();
     ClusterBinaries binaries = Launched.binaries();
@@ -70,7 +72,7 @@ final class UpCommand implements Callable<Integer> {
           export KUBECONFIG=%s
           export PATH=%s:%s:$PATH
           %s
-        Logs and everything else: %s
+        Logs and other files: %s
         Stop it: ./weir cluster down --name %s
         """,
         started.kubeconfig(),

@@ -1,4 +1,6 @@
-/** {@code ./weir cluster}. */
+/**
+ * The developer commands {@code ./weir cluster}, {@code ./weir images} and {@code ./weir package}.
+ */
 @NullMarked
 package dev.weir.dist.cli;
 

@@ -8,56 +8,59 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The cluster that somebody wants.
+ * The specification of a test cluster.
  *
- * @param name at most 20 lower-case letters, digits and dashes; unique on the machine
- * @param parent folder in which the cluster's own folder is made, called like the cluster
- * @param nodes how many, at most 9; 0 is a control plane alone, which needs no root
- * @param images that its nodes know from the start, beside those that every cluster has
+ * @param name at most 20 lower-case letters, digits and dashes; unique on the host
+ * @param parent the directory in which the cluster's directory, named after the cluster, is created
+ * @param nodes the number of nodes, at most 9; 0 starts only a control plane, which does not
+ *     require root
+ * @param images the images to preload on the nodes, in addition to the base images
  */
 public record ClusterSpec(String name, Path parent, int nodes, List<Image> images) {
-  /** Without anything else said. */
+  /** The default number of nodes. */
   public static final int DEFAULT_NODES = 2;
 
   private static final int NODES_MAX = 9;
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,18}[a-z0-9])?");
-  // A node has its own.
+  // Each node mounts its own copy of these directories.
   private static final List<String> HIDDEN_IN_NODES = List.of("/run", "/var/log", "/var/lib");
 
   public ClusterSpec {
     if (!NAME.matcher(name).matches()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a cluster cannot be called \"" + name + "\"",
+          "invalid cluster name \"" + name + "\"",
           "Use up to 20 lower-case letters, digits and dashes, for example: --name lab-2");
     }
     if (nodes < 0 || nodes > NODES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a cluster of " + nodes + " nodes is not possible here",
-          "Ask for 1 to " + NODES_MAX + ", or for 0 to have a control plane alone: --nodes 2");
+          "unsupported number of nodes: " + nodes,
+          "Specify 1 to "
+              + NODES_MAX
+              + " nodes, or 0 for a control plane only, for example: --nodes 2");
     }
     parent = parent.toAbsolutePath().normalize();
     if (isHiddenInNodes(parent)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a cluster cannot live in " + parent + ": its nodes have their own " + HIDDEN_IN_NODES,
-          "Name another folder with --dir, for example one in your home.");
+          "cannot create a cluster in " + parent + ": its nodes mount their own " + HIDDEN_IN_NODES,
+          "Specify another directory with --dir, for example under your home directory.");
     }
     images = List.copyOf(images);
   }
 
-  /** Whether a node sees something else in that folder than the host does. */
+  /** Returns whether a node's own mounts hide this host directory. */
   public static boolean isHiddenInNodes(Path folder) {
     return HIDDEN_IN_NODES.stream().anyMatch(folder::startsWith);
   }
 
-  /** A cluster of two nodes in the user's folder for state. */
+  /** Returns the specification of a two-node cluster in the user's state directory. */
   public static ClusterSpec named(String name) {
     return new ClusterSpec(name, defaultParent(), DEFAULT_NODES, List.of());
   }
 
-  /** {@code $XDG_STATE_HOME/weir/clusters}, or {@code ~/.local/state/weir/clusters}. */
+  /** Returns {@code $XDG_STATE_HOME/weir/clusters}, or {@code ~/.local/state/weir/clusters}. */
   public static Path defaultParent() {
     String configured = System.getenv("XDG_STATE_HOME");
     Path home =

@@ -7,52 +7,51 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A running Kubernetes that a test may do anything to. Everything that a test needs of it is here,
- * so that where the cluster comes from can change without the tests.
+ * A running, disposable Kubernetes cluster. Tests use only this interface, so the way the cluster
+ * is provisioned can change without affecting them.
  */
 public interface TestCluster extends AutoCloseable {
-  /** What it is called. */
   String name();
 
-  /** The administrator's kubeconfig; works from this machine, over loopback. */
+  /** Returns the administrator's kubeconfig, which connects from this host over loopback. */
   Path kubeconfig();
 
-  /** Names of the nodes; empty when there is only a control plane, and pods stay pending. */
+  /** Returns the node names. Empty for a control-plane-only cluster, where pods stay pending. */
   List<String> nodes();
 
-  /** A new client with all rights, that the caller closes. */
+  /** Creates a client with administrator privileges. The caller closes it. */
   KubernetesClient client();
 
-  /** Makes an image known to every node, so that pods can use it without a registry. */
+  /** Loads an image into every node, so that pods can use it without a registry. */
   void load(Image image);
 
   /**
-   * Serves the files of a folder by plain HTTP, as a server outside of the cluster does, until the
-   * cluster goes down. Once for each cluster.
+   * Serves a directory over plain HTTP, like a server outside the cluster, until the cluster is
+   * stopped. May be called once per cluster.
    *
-   * @return its address for pods, with a slash at the end
+   * @return the server's URL as seen from pods, with a trailing slash
    */
   URI serve(Path files);
 
   /**
-   * Opens a way into the cluster's network that stays until the cluster is down. Needs nodes.
+   * Forwards a local port into the cluster network until the cluster is stopped. Requires nodes.
    *
-   * @param address in that network: of a node, a pod or a service
-   * @param port there
-   * @return a port of this machine's loopback that leads there
+   * @param address the cluster-internal address of a node, pod or service
+   * @param port the target port
+   * @return the forwarded port on this host's loopback interface
    */
   int forward(String address, int port);
 
   /**
-   * Cuts the power of a node: every process on it is gone at once and says nothing to anybody. Its
-   * disk stays.
+   * Simulates a power failure: kills every process on the node without a graceful shutdown. The
+   * node's disk is preserved.
    */
   void powerCut(String node);
 
-  /** Starts a node again after a power cut, and waits until it is ready. */
+  /** Restarts a node after a power failure and waits until it is ready. */
   void powerOn(String node);
 
-  /** Takes the cluster down with everything that belongs to it. */
+  /** Stops the cluster and deletes all its resources. */
   @Override
   void close();
 }

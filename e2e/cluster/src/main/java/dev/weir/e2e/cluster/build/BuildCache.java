@@ -21,13 +21,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A folder outside of the clone that keeps what was built, under the hash of its inputs. An entry
- * appears whole or not at all, and is never changed. Two processes that need the same entry build
- * it once: the second waits. Of entries of one name the last two are kept, and those that were used
- * within two hours. Thread-safe.
+ * A cache of build outputs outside the repository, keyed by the hash of their inputs. Entries are
+ * created atomically and are immutable. If two processes need the same entry, one builds it and the
+ * other waits. For each name, the cache retains the two most recent entries and any entry used in
+ * the last two hours. Thread-safe.
  */
 public final class BuildCache {
-  // A file lock belongs to the whole JVM: threads of one JVM have to be kept apart by another.
+  // A file lock is held by the whole JVM, so threads in the same JVM need a separate lock.
   private static final ConcurrentHashMap<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
   private static final int KEPT = 2;
@@ -36,13 +36,16 @@ public final class BuildCache {
   private final Path folder;
 
   /**
-   * @param folder where entries lie; made when the first is built
+   * @param folder the cache directory; created when the first entry is built
    */
   public BuildCache(Path folder) {
     this.folder = folder.toAbsolutePath();
   }
 
-  /** The user's own cache: {@code $XDG_CACHE_HOME/weir/e2e}, or {@code ~/.cache/weir/e2e}. */
+  /**
+   * Returns the current user's cache: {@code $XDG_CACHE_HOME/weir/e2e}, or {@code
+   * ~/.cache/weir/e2e}.
+   */
   public static BuildCache ofUser() {
     String configured = System.getenv("XDG_CACHE_HOME");
     Path home =
@@ -52,24 +55,24 @@ public final class BuildCache {
     return new BuildCache(home.resolve("weir").resolve("e2e"));
   }
 
-  /** Fills an empty folder. */
+  /** Builds the content of a cache entry. */
   @FunctionalInterface
   public interface Builder {
-    /** Writes the entry's files into the folder, which exists and is empty. */
+    /** Writes the entry's files into {@code target}, an existing empty directory. */
     void build(Path target) throws IOException;
   }
 
-  /** The folder with all entries. */
+  /** Returns the cache directory. */
   public Path folder() {
     return folder;
   }
 
   /**
-   * Finds an entry or builds it.
+   * Returns an entry, building it if it is not cached.
    *
-   * @param name says to a reader what it is
-   * @param hash of everything that its content depends on
-   * @return the entry's folder
+   * @param name a human-readable prefix for the entry's directory name
+   * @param hash the hash of all inputs of the entry
+   * @return the entry's directory
    */
   public Path require(String name, InputHash hash, Builder builder) {
     Path entry = folder.resolve(name + "-" + hash.value());
@@ -99,7 +102,8 @@ public final class BuildCache {
       if (!held.isValid() || Files.isDirectory(entry)) {
         return;
       }
-      // What an interrupted build has left is of no use: nobody else can be at it now.
+      // Discard the output of an interrupted build. The lock guarantees that no other process is
+      // writing it.
       Path unfinished = folder.resolve(entry.getFileName() + ".unfinished");
       delete(unfinished);
       Files.createDirectory(unfinished);
@@ -108,12 +112,12 @@ public final class BuildCache {
     }
   }
 
-  /** Whoever uses an entry says so: its age is that of its last use. */
+  /** Records a use of the entry. Pruning treats the modification time as the time of last use. */
   private static void touch(Path entry) {
     try {
       Files.setLastModifiedTime(entry, FileTime.from(Instant.now()));
     } catch (IOException readOnly) {
-      // Then nobody deletes here, either.
+      // A read-only cache is not pruned either.
     }
   }
 

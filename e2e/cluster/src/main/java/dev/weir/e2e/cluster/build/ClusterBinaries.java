@@ -22,7 +22,7 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
   /** The version of Contour that the Go module pins. */
   public static final String CONTOUR_VERSION = "v1.33.8";
 
-  /** A version of Envoy that this Contour works with. */
+  /** An Envoy version compatible with the pinned Contour version. */
   public static final String ENVOY_VERSION = "1.38.3";
 
   private static final String VERSION = "k8s.io/component-base/version.git";
@@ -108,15 +108,18 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
   private static final DebianPackages TOOLS =
       new DebianPackages(
           List.of("containerd", "runc", "containernetworking-plugins", "nftables", "iptables"));
-  // The machine's own C library has to stay: its loader and its library must match.
+  // Use the host's C library: the dynamic loader and the library must match.
   private static final List<String> OF_THE_MACHINE = List.of("libc6_", "libgcc-s1_", "gcc-");
 
-  /** Folder with etcd and the parts of Kubernetes, each under its name. */
+  /** Returns the directory with the etcd and Kubernetes component executables. */
   public Path kubernetes() {
     return CondaPackage.isAvailable() ? fetchKubernetes() : buildKubernetes();
   }
 
-  /** Only etcd is built: conda-forge has 3.4, and this Kubernetes is released with 3.6. */
+  /**
+   * Downloads Kubernetes but builds etcd: conda-forge has etcd 3.4, and this Kubernetes version is
+   * released with 3.6.
+   */
   private Path fetchKubernetes() {
     GoBuild etcd = new GoBuild("etcd", sources, "go.etcd.io/etcd/server/v3", List.of());
     InputHash hash = etcd.hash();
@@ -155,12 +158,12 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
         });
   }
 
-  /** The CoreDNS program. */
+  /** Returns the CoreDNS executable. */
   public Path coredns() {
     return require("coredns", "./coredns").resolve("coredns");
   }
 
-  /** The MinIO server, an object store. */
+  /** Returns the executable of the MinIO object store. */
   public Path minio() {
     Path folder =
         CondaPackage.isAvailable()
@@ -172,7 +175,7 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
     return folder.resolve("minio");
   }
 
-  /** Helm, which installs charts. Without a cluster it assumes one of the version above. */
+  /** Returns the Helm executable. Without a cluster, Helm assumes the pinned Kubernetes version. */
   public Path helm() {
     if (hasReadyClients()) {
       return clients().resolve("helm");
@@ -190,7 +193,7 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
         .resolve("helm");
   }
 
-  /** Kubernetes' own client, of the cluster's minor version. */
+  /** Returns a kubectl executable of the cluster's minor version. */
   public Path kubectl() {
     if (hasReadyClients()) {
       return clients().resolve("kubectl");
@@ -199,7 +202,7 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
     return require(new GoBuild("kubectl", sources, "./kubectl", variables)).resolve("kubectl");
   }
 
-  /** Whether kubectl and Helm are fetched, not built, on a machine like this. */
+  /** Returns whether prebuilt kubectl and Helm executables are available for this architecture. */
   public static boolean hasReadyClients() {
     return System.getProperty("os.arch").equals("amd64");
   }
@@ -209,28 +212,28 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
         "clients",
         READY_CLIENTS.hash(),
         target -> {
-          progress.say("fetching kubectl and Helm (only the first time)");
+          progress.say("downloading kubectl and Helm (first run only)");
           READY_CLIENTS.extractTo(target);
         });
   }
 
-  /** Flux's kustomize-controller, which brings what Git holds into a cluster. */
+  /** Returns Flux's kustomize-controller, which applies manifests from Git to a cluster. */
   public Path flux() {
     return require("flux", "github.com/fluxcd/kustomize-controller")
         .resolve("kustomize-controller");
   }
 
-  /** An interpreter of Lua, the one that Argo CD has built in. */
+  /** Returns the Lua interpreter that Argo CD embeds. */
   public Path lua() {
     return require("lua", "github.com/yuin/gopher-lua/cmd/glua").resolve("glua");
   }
 
-  /** Contour, which tells Envoy what the Ingresses of a cluster ask for. */
+  /** Returns Contour, the ingress controller that configures Envoy. */
   public Path contour() {
     return require("contour", CONTOUR_MANIFEST.module() + "/cmd/contour").resolve("contour");
   }
 
-  /** Contour's own manifest: its definitions and rights, its pods and Envoy's. */
+  /** Returns Contour's upstream manifest: CRDs, RBAC, and the Contour and Envoy workloads. */
   public Path contourManifest() {
     return cache
         .require(
@@ -238,20 +241,23 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
         .resolve("contour.yaml");
   }
 
-  /** Envoy, the proxy. */
+  /** Returns the Envoy executable. */
   public Path envoy() {
     return cache
         .require(
             "envoy",
             ENVOY.hash(),
             target -> {
-              progress.say("fetching Envoy (only the first time)");
+              progress.say("downloading Envoy (first run only)");
               ENVOY.extractTo(target.resolve("envoy"));
             })
         .resolve("envoy");
   }
 
-  /** Folder with the custom resource definitions of tools that work with Weir, a file each. */
+  /**
+   * Returns a directory with the CRDs of the third-party tools that Weir integrates with, one per
+   * file.
+   */
   public Path foreignDefinitions() {
     InputHash hash = new InputHash();
     FOREIGN_DEFINITIONS.forEach(module -> module.addTo(hash));
@@ -259,24 +265,27 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
         "definitions",
         hash,
         target -> {
-          progress.say("fetching definitions of other tools (only the first time)");
+          progress.say("downloading third-party CRDs (first run only)");
           for (GoModuleFiles module : FOREIGN_DEFINITIONS) {
             module.copyTo(target);
           }
         });
   }
 
-  /** The first process of a pod. */
+  /** Returns the executable of a pod's pause container. */
   public Path pause() {
     return node().resolve("pause");
   }
 
-  /** The program that leads from a port of the host into a network namespace. */
+  /** Returns the executable that forwards a host port into a network namespace. */
   public Path forward() {
     return node().resolve("forward");
   }
 
-  /** Folder into which containerd, runc, the CNI plugins, nft and iptables are unpacked. */
+  /**
+   * Returns the directory into which containerd, runc, the CNI plugins, nft and iptables are
+   * unpacked.
+   */
   public Path tools() {
     return cache.require("tools", TOOLS.hash(), this::unpackTools);
   }
@@ -294,7 +303,7 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
   }
 
   private void unpackTools(Path target) throws IOException {
-    progress.say("fetching containerd, runc and network tools from Debian (only the first time)");
+    progress.say("downloading containerd, runc and network tools from Debian (first run only)");
     Path downloads = Files.createDirectory(target.resolve("downloads"));
     for (Path archive : TOOLS.download(downloads)) {
       String name = archive.getFileName().toString();
@@ -303,7 +312,7 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
       }
     }
     Command.of("rm", "-r", downloads.toString()).run("delete the downloaded packages");
-    // What Debian's installation scripts would have linked.
+    // Create the links that Debian's installation scripts would have created.
     Files.createSymbolicLink(target.resolve("usr/sbin/iptables"), Path.of("iptables-nft"));
     Files.createSymbolicLink(target.resolve("usr/sbin/ip6tables"), Path.of("ip6tables-nft"));
   }

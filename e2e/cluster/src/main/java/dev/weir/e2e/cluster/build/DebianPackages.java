@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Packages of the Debian (or Ubuntu) that this machine runs, with all that they depend on. They are
- * downloaded by apt with its own settings and checked by it; nothing is installed, and root is not
- * needed.
+ * A set of packages, with their dependencies, from the host's Debian or Ubuntu release. apt
+ * downloads and verifies them using its own settings. Nothing is installed, and root is not
+ * required.
  *
- * @param names of the packages that are wanted
+ * @param names the package names
  */
 public record DebianPackages(List<String> names) {
 
-  /** The hash over the release of the distribution and the names. */
+  /** Returns a hash of the distribution release and the package names. */
   public InputHash hash() {
     try {
       return new InputHash().add(Files.readString(Path.of("/etc/os-release"))).addAll(names);
@@ -29,10 +29,10 @@ public record DebianPackages(List<String> names) {
   }
 
   /**
-   * Downloads them.
+   * Downloads the packages and their dependencies.
    *
-   * @param folder to download to, which is empty
-   * @return the archives by name
+   * @param folder an empty target directory
+   * @return the archives, sorted by name
    */
   public List<Path> download(Path folder) {
     if (!Command.exists("apt-get") || !Command.exists("dpkg-deb")) {
@@ -40,8 +40,8 @@ public record DebianPackages(List<String> names) {
     }
     try {
       Files.createDirectories(folder.resolve("partial"));
-      // With an empty list of installed packages apt fetches every dependency, whatever this
-      // machine happens to have.
+      // With an empty dpkg status file, apt downloads every dependency regardless of what the host
+      // has installed.
       Path noneInstalled = Files.createFile(folder.resolve("status"));
       Command download =
           apt("install", "--yes", "--no-install-recommends", "--download-only")
@@ -49,9 +49,9 @@ public record DebianPackages(List<String> names) {
               .and("-o", "Dir::Cache::archives=" + folder)
               .and(names.toArray(String[]::new));
       if (!download.succeeds()) {
-        // A machine that has just been made has no lists of packages yet: fetch our own.
+        // A freshly provisioned host has no package lists yet, so download a private copy.
         String lists = "Dir::State::lists=" + Files.createDirectories(folder.resolve("lists"));
-        apt("update", "-o", lists).run("update the lists of packages");
+        apt("update", "-o", lists).run("update the package lists");
         download.and("-o", lists).run("download " + String.join(", ", names));
       }
       try (Stream<Path> files = Files.list(folder)) {
@@ -70,7 +70,8 @@ public record DebianPackages(List<String> names) {
   private static WeirException notDebian() {
     return new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        "containerd and the base of images come from Debian packages, and this machine has no apt-get",
-        "Run it on Debian or Ubuntu, or in a privileged container of one of them.");
+        "containerd and the base image are built from Debian packages, but this host "
+            + "has no apt-get",
+        "Run the command on Debian or Ubuntu, or in a privileged Debian or Ubuntu " + "container.");
   }
 }

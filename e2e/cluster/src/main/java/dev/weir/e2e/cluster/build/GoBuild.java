@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Programs that are built in our one Go module for all of them, linked statically. Its {@code
- * go.mod} and {@code go.sum} pin what they depend on, at one version for all, so that Go compiles
- * what they share once.
+ * A build of statically linked executables in the test cluster's single Go module. Its {@code
+ * go.mod} and {@code go.sum} pin one version of each dependency, so Go compiles shared packages
+ * only once.
  *
- * @param name in the cache and for people; that of the folder for a program of ours
- * @param module folder with {@code go.mod}
- * @param commands which packages: {@code ./folder} for ours, or the path of somebody else's command
- * @param variables Go variables that the linker sets, {@code package.name=value}
+ * @param name the name in the cache and in progress messages; for a Weir command, its directory
+ *     name
+ * @param module the directory that contains {@code go.mod}
+ * @param commands the packages to build: {@code ./folder} for a Weir command, or the import path of
+ *     a third-party command
+ * @param variables the Go variables that the linker sets, as {@code package.name=value}
  */
 record GoBuild(String name, Path module, String commands, List<String> variables) {
   private static final String OURS = "./";
@@ -24,7 +26,7 @@ record GoBuild(String name, Path module, String commands, List<String> variables
   private static final Duration LIMIT = Duration.ofMinutes(40);
   private static final long REPORT_NANOS = Duration.ofSeconds(20).toNanos();
 
-  /** The hash of everything that the programs depend on. */
+  /** Returns the hash of all build inputs. */
   InputHash hash() {
     InputHash hash =
         new InputHash()
@@ -36,16 +38,16 @@ record GoBuild(String name, Path module, String commands, List<String> variables
     return commands.startsWith(OURS) ? hash.addFolder(module.resolve(name)) : hash;
   }
 
-  /** Builds the programs into a folder. */
+  /** Builds the executables into a directory. */
   void build(Path target, Progress progress) {
     if (!Command.exists("go")) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "building " + name + " from its Go module needs Go, and there is no go on the PATH",
+          "building " + name + " requires Go, but go is not on the PATH",
           "Install Go 1.24 or newer (Debian: apt-get install golang-go -t bookworm-backports), then"
               + " try again.");
     }
-    progress.say("building " + name + " with Go (only the first time)");
+    progress.say("building " + name + " with Go (first run only)");
     AtomicLong packages = new AtomicLong();
     AtomicLong reported = new AtomicLong(System.nanoTime());
     Command.of("go", "build", "-v", "-trimpath", "-mod=readonly", "-buildvcs=false")

@@ -11,22 +11,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Files of somebody else's Go module that are not code, such as the custom resource definitions of
- * the operator in it.
+ * Non-code files from a third-party Go module, such as an operator's CRDs.
  *
- * @param module path of the module
- * @param version exactly
- * @param sum of the module's content, as {@code go.sum} has it
- * @param files by their paths in the module
+ * @param module the module path
+ * @param version the exact version
+ * @param sum the module's checksum in {@code go.sum} format
+ * @param files the file paths within the module
  */
 record GoModuleFiles(String module, String version, String sum, List<String> files) {
 
-  /** The hash of everything that the files depend on. */
+  /** Adds the inputs that identify the files to the hash. */
   InputHash addTo(InputHash hash) {
     return hash.add(module).add(version).add(sum).addAll(files);
   }
 
-  /** Copies them into a folder, under their names without folders. */
+  /** Copies the files into a directory, dropping their parent paths. */
   void copyTo(Path target) throws IOException {
     Path answer = Files.createTempFile(target, "module", ".json");
     Command.of("go", "mod", "download", "-json", module + "@" + version)
@@ -37,9 +36,9 @@ record GoModuleFiles(String module, String version, String sum, List<String> fil
     if (!sum.equals(download.path("Sum").asText())) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "%s %s has the sum %s, not %s"
+          "%s %s has checksum %s, expected %s"
               .formatted(module, version, download.path("Sum").asText(), sum),
-          "Find out who changed it before you use it.");
+          "Do not use the module until you know why its checksum changed.");
     }
     for (String file : files) {
       Path source = Path.of(download.path("Dir").asText(), file);

@@ -12,27 +12,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * SHA-256 over everything that something built depends on, in the order in which it was added. Each
- * input is preceded by its length, so that no two lists of inputs run together into one.
+ * A SHA-256 hash of the inputs of a build, in the order in which they were added. Each input is
+ * length-prefixed, so different input lists never produce the same byte sequence.
  */
 public final class InputHash {
   private static final int CHARACTERS = 20;
 
   private final MessageDigest digest = newDigest();
 
-  /** Adds a text: a version, a flag, the name of a package. */
+  /** Adds a string, such as a version, flag or package name. */
   public InputHash add(String text) {
     return add(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Adds texts and their number. */
+  /** Adds the size of the list and its strings. */
   public InputHash addAll(List<String> texts) {
     add(Integer.toString(texts.size()));
     texts.forEach(this::add);
     return this;
   }
 
-  /** Adds every file below a folder, by its relative path and content. */
+  /** Adds the relative path and content of every file under a directory. */
   public InputHash addFolder(Path folder) {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
@@ -54,7 +54,7 @@ public final class InputHash {
     }
   }
 
-  /** The first 80 bits of the hash, in hexadecimal digits. */
+  /** Returns the first 80 bits of the hash, hex-encoded. */
   public String value() {
     try {
       byte[] hash = ((MessageDigest) digest.clone()).digest();

@@ -3,14 +3,12 @@ package dev.weir.e2e.cluster.build;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/**
- * Tells a person what happens, one line a step with the seconds since the beginning. Thread-safe.
- */
+/** Prints progress messages, one line per step with the elapsed seconds. Thread-safe. */
 public final class Progress {
   private final PrintStream out;
   private final long start = System.nanoTime();
 
-  /** Begins to count. */
+  /** Starts the clock. */
   public Progress(PrintStream out) {
     this.out = out;
   }
@@ -20,7 +18,7 @@ public final class Progress {
     out.printf(Locale.ROOT, "  %6.1f s  %s%n", seconds(), step);
   }
 
-  /** Seconds since the beginning. */
+  /** Returns the elapsed time in seconds. */
   public double seconds() {
     return (System.nanoTime() - start) / 1e9;
   }

@@ -1,4 +1,4 @@
-/** The programs that a cluster consists of: built or unpacked once, then found by a hash. */
+/** Builds or downloads the executables of a test cluster and caches them by input hash. */
 @NullMarked
 package dev.weir.e2e.cluster.build;
 

@@ -8,31 +8,30 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The images that every cluster has, from programs that were built here. */
+/** The images preloaded in every test cluster, built from locally cached executables. */
 public final class BaseImages {
-  /** Holds the namespaces of a pod. */
+  /** The pause image, which holds a pod's namespaces. */
   public static final String PAUSE = "weir.dev/e2e/pause:1";
 
-  /** The cluster's DNS server. */
+  /** The image of the cluster's DNS server. */
   public static final String COREDNS = "weir.dev/e2e/coredns:1";
 
-  /** A minimal Debian with a Java runtime: what Weir's own images lie over. */
+  /** A minimal Debian with a Java runtime; the base of Weir's images. */
   public static final String JAVA = "weir.dev/e2e/java:25";
 
   private final ClusterBinaries binaries;
 
-  /** Images of these programs, with layers in their cache. */
+  /** Creates the images from these executables and stores the layers in the same build cache. */
   public BaseImages(ClusterBinaries binaries) {
     this.binaries = binaries;
   }
 
-  /** All of them. */
   public List<Image> all() {
     return List.of(
         ofProgram(PAUSE, binaries.pause()), ofProgram(COREDNS, binaries.coredns()), java());
   }
 
-  /** The image that a Java application's layers go over. */
+  /** Returns the base image for Java applications. */
   public Image java() {
     return Image.of(JAVA, DebianLayer.require(binaries.cache()))
         .over(JAVA, RuntimeLayer.require(binaries.cache()))
@@ -41,7 +40,7 @@ public final class BaseImages {
         .with("PATH", "/" + RuntimeLayer.HOME + "/bin:/usr/sbin:/usr/bin");
   }
 
-  /** An image with the programs of these Debian packages. */
+  /** Returns an image that contains the given Debian packages. */
   public Image ofPackages(String reference, String name, List<String> packages) {
     return Image.of(reference, DebianLayer.require(binaries.cache()))
         .over(reference, DebianLayer.of(binaries.cache(), name, new DebianPackages(packages)))
@@ -55,10 +54,10 @@ public final class BaseImages {
     return Image.of(reference, layer).startedBy("/" + name);
   }
 
-  /** What a layer with a program of the cache depends on. */
+  /** Returns the input hash of a layer that contains a cached executable. */
   static InputHash hash(Path program) {
     try {
-      // The program lies in a cache entry that is named after all of its inputs.
+      // The name of the executable's cache entry already includes the hash of its inputs.
       return new InputHash().add(program.toRealPath().getParent().getFileName().toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -4,22 +4,21 @@ import dev.weir.e2e.cluster.build.ClusterBinaries;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The images of an ingress controller, for the clusters that have one. */
+/** The images of the Contour ingress controller, for test clusters that need one. */
 public final class ContourImages {
-  /** Contour itself. */
   public static final String CONTOUR = "weir.dev/e2e/contour:" + ClusterBinaries.CONTOUR_VERSION;
 
-  /** The proxy that it leads. */
+  /** The image of the Envoy proxy that Contour configures. */
   public static final String ENVOY = "weir.dev/e2e/envoy:" + ClusterBinaries.ENVOY_VERSION;
 
   private final ClusterBinaries binaries;
 
-  /** Images of these programs, with layers in their cache. */
+  /** Creates the images from these executables and stores the layers in the same build cache. */
   public ContourImages(ClusterBinaries binaries) {
     this.binaries = binaries;
   }
 
-  /** Both. */
+  /** Returns the Contour and Envoy images. */
   public List<Image> all() {
     return List.of(contour(), envoy());
   }

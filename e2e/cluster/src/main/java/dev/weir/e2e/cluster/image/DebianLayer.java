@@ -14,15 +14,15 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * The base of images: a C and a C++ library, and a shell with the usual small programs, from Debian
- * packages whose installation scripts are not run. Written from archive to archive, so that neither
- * root nor a mount is needed.
+ * The base image layer: the C and C++ libraries and BusyBox, unpacked from Debian packages without
+ * running their installation scripts. Entries are copied from archive to archive, so neither root
+ * nor a mount is required.
  */
 final class DebianLayer {
   private static final DebianPackages PACKAGES =
       new DebianPackages(List.of("busybox", "libc-bin", "libstdc++6", "zlib1g", "netbase"));
   private static final String VERSION = "1";
-  // As on every current Debian, these are only links into usr.
+  // These directories are symbolic links into /usr, as on every current Debian release.
   private static final List<String> MERGED = List.of("bin", "sbin", "lib", "lib64");
   private static final List<String> NOT_NEEDED =
       List.of(
@@ -46,7 +46,10 @@ final class DebianLayer {
     return Layer.require(cache, "debian", PACKAGES.hash().add(VERSION), DebianLayer::write);
   }
 
-  /** The files of other packages and of all that they need, to lie over that. */
+  /**
+   * Returns a layer with additional packages and their dependencies, to be placed on the base
+   * layer.
+   */
   static Layer of(BuildCache cache, String name, DebianPackages packages) {
     return Layer.require(
         cache, name, packages.hash().add(VERSION), layer -> unpack(packages, layer));
@@ -74,7 +77,10 @@ final class DebianLayer {
     }
   }
 
-  /** What the installation scripts of Debian's most basic packages would have made. */
+  /**
+   * Creates the directories and files that the installation scripts of Debian's base packages would
+   * create.
+   */
   private static void skeleton(LayerWriter layer) throws IOException {
     for (String merged : MERGED) {
       layer.folder("usr/" + merged, LayerWriter.FOLDER_MODE);
@@ -114,14 +120,19 @@ final class DebianLayer {
     }
   }
 
-  /** The path without dots and slashes around it, below usr where Debian has merged the two. */
+  /**
+   * Strips leading dots and surrounding slashes from a path, and moves merged directories under
+   * usr.
+   */
   static String merged(String name) {
     String path = name.replaceAll("^[./]+", "").replaceAll("/+$", "");
     String first = path.contains("/") ? path.substring(0, path.indexOf('/')) : path;
     return MERGED.contains(first) ? "usr/" + path : path;
   }
 
-  /** Links for what scripts and people use; busybox acts by the name that it is called. */
+  /**
+   * Creates links for common commands. BusyBox selects the applet by the name it is invoked with.
+   */
   private static void smallPrograms(LayerWriter layer) throws IOException {
     for (String name : SMALL_PROGRAMS.split(" ", -1)) {
       layer.link("usr/bin/" + name, "busybox");

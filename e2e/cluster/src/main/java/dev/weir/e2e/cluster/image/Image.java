@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A container image: what it is called, its layers from the lowest to the highest, and how its
- * process starts. Immutable.
+ * A container image: its reference, layers and process configuration. Immutable.
  *
- * @param reference {@code HOST/NAME:TAG}, as pods name it
- * @param layers from the lowest to the highest
- * @param entrypoint program and arguments; empty when the pod has to name them
- * @param environment variables of the process
- * @param user {@code UID:GID} of the process
+ * @param reference {@code HOST/NAME:TAG}, as used in a pod spec
+ * @param layers the layers, from bottom to top
+ * @param entrypoint the executable and its arguments; empty if the pod must specify them
+ * @param environment the environment variables of the process
+ * @param user the {@code UID:GID} of the process
  */
 public record Image(
     String reference,
@@ -21,7 +20,7 @@ public record Image(
     List<String> entrypoint,
     Map<String, String> environment,
     String user) {
-  /** A user without rights, as restricted pod security demands. */
+  /** A non-root user, as the restricted Pod Security Standard requires. */
   public static final String UNPRIVILEGED = "10001:10001";
 
   public Image {
@@ -30,29 +29,29 @@ public record Image(
     environment = Map.copyOf(environment);
   }
 
-  /** An image of one layer. */
+  /** Creates a single-layer image. */
   public static Image of(String reference, Layer layer) {
     return new Image(reference, List.of(layer), List.of(), Map.of(), UNPRIVILEGED);
   }
 
-  /** Another image with one more layer on top of this one's. */
+  /** Returns a new image with an additional top layer. */
   public Image over(String newReference, Layer layer) {
     List<Layer> all = new ArrayList<>(layers);
     all.add(layer);
     return new Image(newReference, all, entrypoint, environment, user);
   }
 
-  /** The same under another name. */
+  /** Returns a copy with a different reference. */
   public Image named(String newReference) {
     return new Image(newReference, layers, entrypoint, environment, user);
   }
 
-  /** The same with another entry point. */
+  /** Returns a copy with a different entrypoint. */
   public Image startedBy(String... words) {
     return new Image(reference, layers, List.of(words), environment, user);
   }
 
-  /** The same with one more variable. */
+  /** Returns a copy with an additional environment variable. */
   public Image with(String variable, String value) {
     Map<String, String> all = new LinkedHashMap<>(environment);
     all.put(variable, value);

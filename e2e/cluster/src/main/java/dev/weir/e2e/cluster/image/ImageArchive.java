@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One file that holds images, in the format of {@code docker save}: every container runtime loads
- * it. The same images make the same bytes.
+ * Writes images in the {@code docker save} format, which every container runtime can load. The
+ * output is reproducible.
  */
 public final class ImageArchive {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private ImageArchive() {}
 
-  /** The image's configuration, whose digest is the image's identity. */
+  /** Returns the image configuration, whose digest is the image ID. */
   static byte[] configuration(Image image) {
     return configuration(image, architecture());
   }
@@ -54,12 +54,12 @@ public final class ImageArchive {
     return json(sorted(whole));
   }
 
-  /** Names the image and everything that it consists of. */
+  /** Returns a string that identifies the image by reference and content. */
   public static String identity(Image image) {
     return image.reference() + "@" + digest(configuration(image));
   }
 
-  /** Writes images into a file; what several of them have is in it once. */
+  /** Writes images to an archive. Shared layers are written once. */
   public static void write(List<Image> images, Path archive) throws IOException {
     try (OutputStream file = Files.newOutputStream(archive);
         LayerWriter tar = new LayerWriter(file)) {

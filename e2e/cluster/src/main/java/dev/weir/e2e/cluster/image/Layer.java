@@ -13,10 +13,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * One layer of an image: a tar file with files and folders that lie over those of the layers below.
+ * An image layer: a tar file whose entries overlay those of the layers below it.
  *
- * @param tar not compressed
- * @param digest SHA-256 of the tar, in hexadecimal digits: the layer's identity
+ * @param tar the uncompressed tar file
+ * @param digest the hex-encoded SHA-256 of the tar file, which identifies the layer
  */
 public record Layer(Path tar, String digest) {
   private static final String TAR = "layer.tar";
@@ -25,11 +25,11 @@ public record Layer(Path tar, String digest) {
   /** Writes the files of a layer. */
   @FunctionalInterface
   public interface Content {
-    /** Adds everything, in an order that depends on nothing but the input. */
+    /** Writes all entries in a deterministic order. */
     void write(LayerWriter writer) throws IOException;
   }
 
-  /** Finds a layer in the cache or writes it. */
+  /** Returns the cached layer, writing it first if necessary. */
   public static Layer require(BuildCache cache, String name, InputHash hash, Content content) {
     Path entry =
         cache.require(

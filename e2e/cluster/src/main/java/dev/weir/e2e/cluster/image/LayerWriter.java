@@ -19,22 +19,25 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Writes the tar of a layer so that equal content makes equal bytes: everything belongs to root and
- * has one time. Paths are relative to the root of the container; folders above are made when they
- * are first needed. Not thread-safe.
+ * Writes a reproducible layer tar: all entries are owned by root and share one modification time.
+ * Paths are relative to the container's root, and parent directories are created as needed. Not
+ * thread-safe.
  */
 public final class LayerWriter implements AutoCloseable {
-  /** Part of the hash of every layer; to be raised when the same input makes other bytes. */
+  /**
+   * Included in the hash of every layer. Increment it when the same input produces different
+   * output.
+   */
   static final String FORMAT = "1";
 
   static final int FOLDER_MODE = 0755;
 
   private static final int MODE_BITS = 0777;
 
-  /** Of a file that is read. */
+  /** The mode of a regular file. */
   public static final int FILE_MODE = 0644;
 
-  /** Of a file that is run. */
+  /** The mode of an executable file. */
   public static final int PROGRAM_MODE = 0755;
 
   private final TarArchiveOutputStream tar;
@@ -46,7 +49,7 @@ public final class LayerWriter implements AutoCloseable {
   }
 
   /**
-   * @param modified when all files were last changed, as far as anybody is told
+   * @param modified the modification time recorded for all entries
    */
   public LayerWriter(OutputStream out, Instant modified) {
     modifiedMillis = modified.toEpochMilli();
@@ -55,7 +58,7 @@ public final class LayerWriter implements AutoCloseable {
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
   }
 
-  /** Adds a folder with the mode, unless it is there already. */
+  /** Adds a directory unless it has already been added. */
   public void folder(String path, int mode) throws IOException {
     if (!path.isEmpty() && !written.contains(path)) {
       parents(path);
@@ -74,7 +77,7 @@ public final class LayerWriter implements AutoCloseable {
     tar.closeArchiveEntry();
   }
 
-  /** Adds a file with the content of a stream, of which the size is known. */
+  /** Adds a file from a stream of known size. */
   public void file(String path, int mode, long size, InputStream content) throws IOException {
     TarArchiveEntry entry = new TarArchiveEntry(path);
     entry.setSize(size);
@@ -84,7 +87,7 @@ public final class LayerWriter implements AutoCloseable {
     tar.closeArchiveEntry();
   }
 
-  /** Adds a copy of a file; it may be executed if the original may. */
+  /** Adds a copy of a file, preserving whether it is executable. */
   public void copy(Path original, String path) throws IOException {
     int mode = Files.isExecutable(original) ? PROGRAM_MODE : FILE_MODE;
     try (InputStream content = Files.newInputStream(original)) {
@@ -101,7 +104,7 @@ public final class LayerWriter implements AutoCloseable {
     tar.closeArchiveEntry();
   }
 
-  /** Adds a second name for a file that was added before. */
+  /** Adds a hard link to a previously added file. */
   void hardLink(String path, String target) throws IOException {
     parents(path);
     TarArchiveEntry entry = new TarArchiveEntry(path, TarConstants.LF_LINK);
@@ -111,8 +114,8 @@ public final class LayerWriter implements AutoCloseable {
   }
 
   /**
-   * Adds a folder and everything below it. A link that leads out of the folder is replaced by the
-   * file that it leads to, since that would not be in the image.
+   * Adds a directory recursively. A symbolic link that points outside the directory is replaced by
+   * its target, which would otherwise be missing from the image.
    */
   public void tree(Path from, String path) throws IOException {
     Path root = from.toRealPath();
@@ -133,7 +136,7 @@ public final class LayerWriter implements AutoCloseable {
     }
   }
 
-  /** Adds what another layer has below a folder, under another path. */
+  /** Copies a directory of another layer to {@code path}. */
   public void layer(Layer other, String folder, String path) throws IOException {
     try (TarArchiveInputStream in =
         new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(other.tar())))) {

@@ -8,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A Java runtime in {@code /opt/java}, linked from the JDK that runs this, with what Weir uses. */
+/**
+ * The layer with a Java runtime in {@code /opt/java}, linked from the running JDK with the modules
+ * that Weir uses.
+ */
 public final class RuntimeLayer {
-  /** Where the runtime is in the layer. */
+  /** The path of the runtime in the layer. */
   public static final String HOME = "opt/java";
 
-  // Quarkus, JDBC, gRPC and Flight, AWT for charts, Lucene's vectors, the door of the operator's
-  // webhook, and jcmd for whoever looks in.
+  // Needed by Quarkus, JDBC, gRPC and Flight, charts (AWT), Lucene (vector API), the operator's
+  // webhook server, and debugging (jcmd).
   private static final List<String> MODULES =
       List.of(
           "java.se",
@@ -32,9 +35,8 @@ public final class RuntimeLayer {
           "jdk.unsupported",
           "jdk.zipfs");
 
-  // Not compressed, because whatever carries a layer compresses it as a whole, and better. The
-  // class
-  // archive halves the time that a short command takes.
+  // Uncompressed, because compressing the whole layer in transit is more effective. The CDS archive
+  // halves the run time of short commands.
   private static final List<String> LINK =
       List.of(
           "--strip-debug",
@@ -44,12 +46,12 @@ public final class RuntimeLayer {
           "zip-0",
           "--generate-cds-archive");
 
-  /** A class archive for heaps so large that no part of Weir has one. */
+  /** The CDS archive for heaps too large for compressed pointers, which no Weir component uses. */
   private static final String UNUSED = "lib/server/classes_nocoops.jsa";
 
   private RuntimeLayer() {}
 
-  /** Finds the layer in the cache or links the runtime. */
+  /** Returns the cached layer, linking the runtime first if necessary. */
   public static Layer require(BuildCache cache) {
     InputHash hash =
         new InputHash()

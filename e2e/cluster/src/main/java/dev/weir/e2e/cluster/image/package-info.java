@@ -1,6 +1,4 @@
-/**
- * Container images made without Docker: layers, images of layers, and the archive that holds one.
- */
+/** Builds container layers, images and image archives without Docker. */
 @NullMarked
 package dev.weir.e2e.cluster.image;
 

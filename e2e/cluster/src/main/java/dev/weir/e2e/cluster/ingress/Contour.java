@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Contour with Envoy, as Contour's own manifest installs them: what makes the Ingresses of a
- * cluster true. One pod of each, Envoy on the first node, on the node's ports 80 and 443.
+ * The Contour ingress controller with Envoy, installed from Contour's upstream manifest. Runs one
+ * pod of each; Envoy listens on ports 80 and 443 of the first node.
  */
 public final class Contour {
   private static final String NAMESPACE = "projectcontour";
@@ -35,8 +35,8 @@ public final class Contour {
   private static final long LIMIT_SECONDS = 120;
 
   /**
-   * The manifest asks for nothing, and who asks for nothing gets nothing where processors are
-   * scarce: Envoy then cuts calls off, because it has not come to read them for 15 seconds.
+   * The manifest sets no CPU request, so its pods starve on a busy host. Envoy then resets requests
+   * that it has not read for 15 seconds.
    */
   private static final Map<String, Quantity> REQUESTS = Map.of("cpu", new Quantity("250m"));
 
@@ -49,10 +49,10 @@ public final class Contour {
   }
 
   /**
-   * Applies the manifest; see {@link #awaitReady()}.
+   * Applies the manifest without waiting; see {@link #awaitReady()}.
    *
-   * @param cluster whose nodes know {@link ContourImages#all()}
-   * @param client of the cluster, used as long as this object is
+   * @param cluster a cluster whose nodes have loaded {@link ContourImages#all()}
+   * @param client a client of the cluster; must stay open while this object is in use
    */
   public static Contour install(
       TestCluster cluster, KubernetesClient client, ClusterBinaries binaries) {
@@ -67,7 +67,7 @@ public final class Contour {
     return new Contour(cluster, client);
   }
 
-  /** Waits until both serve. */
+  /** Waits until Contour and Envoy are ready. */
   public void awaitReady() {
     for (String app : List.of(CONTOUR, ENVOY)) {
       client
@@ -81,17 +81,17 @@ public final class Contour {
     }
   }
 
-  /** A port of this machine that leads to where plain HTTP is answered. */
+  /** Returns a local port forwarded to Envoy's HTTP listener. */
   public int forwardHttp() {
     return cluster.forward(address(), HTTP);
   }
 
-  /** A port of this machine that leads to where TLS is answered. */
+  /** Returns a local port forwarded to Envoy's HTTPS listener. */
   public int forwardHttps() {
     return cluster.forward(address(), HTTPS);
   }
 
-  /** Deletes its pods at once, so that they cost nothing any more. Its definitions stay. */
+  /** Deletes the pods immediately to free their resources. The CRDs remain. */
   public void uninstall() {
     client.namespaces().withName(NAMESPACE).delete();
     client.pods().inNamespace(NAMESPACE).withGracePeriod(0).delete();
@@ -111,7 +111,7 @@ public final class Contour {
         .getAddress();
   }
 
-  /** One pod each, of the images that the nodes know, with processors of their own. */
+  /** Adapts a workload to the test cluster: one replica, preloaded images and a CPU request. */
   private static void adapt(HasMetadata object, String node) {
     switch (object) {
       case Job job -> runHere(job.getSpec().getTemplate().getSpec());
@@ -125,7 +125,7 @@ public final class Contour {
         runHere(pod);
       }
       default -> {
-        // Rights, definitions, services: as they are.
+        // RBAC objects, CRDs and Services are applied unchanged.
       }
     }
   }

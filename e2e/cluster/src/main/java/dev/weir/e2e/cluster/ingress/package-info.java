@@ -1,4 +1,4 @@
-/** An ingress controller for the clusters of tests that need one. */
+/** An ingress controller for test clusters. */
 @NullMarked
 package dev.weir.e2e.cluster.ingress;
 

@@ -9,20 +9,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The control groups below which a node's kubelet puts the groups of its pods. */
+/** The parent cgroups under which a node's kubelet creates the cgroups of its pods. */
 final class Cgroups {
   private static final Path ROOT = Path.of("/sys/fs/cgroup");
   private static final List<String> INHERITED_BY_HAND = List.of("cpuset.cpus", "cpuset.mems");
 
   private Cgroups() {}
 
-  /** Makes a group in every hierarchy of this machine: one with cgroup v2, about ten with v1. */
+  /** Creates a cgroup in every hierarchy of the host: one for cgroup v2, about ten for v1. */
   static void create(String name) {
     try {
       for (Path hierarchy : hierarchies()) {
         Path group = Files.createDirectories(hierarchy.resolve(name));
         for (String file : INHERITED_BY_HAND) {
-          // With cgroup v1 a new group has no processors at all until it is told.
+          // In cgroup v1, a new cgroup has no CPUs until its cpuset is set.
           if (Files.exists(hierarchy.resolve(file)) && !hierarchy.equals(ROOT)) {
             Files.writeString(group.resolve(file), Files.readString(hierarchy.resolve(file)));
           }
@@ -33,7 +33,7 @@ final class Cgroups {
     }
   }
 
-  /** Takes a group and those below it away; their processes have to be gone or about to go. */
+  /** Deletes a cgroup and its descendants. Their processes must have exited or be exiting. */
   static void delete(String name) {
     for (Path hierarchy : hierarchies()) {
       Path group = hierarchy.resolve(name);

@@ -4,23 +4,23 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
-/** Clients of a cluster's API server. */
+/** Creates clients for a test cluster's API server. */
 final class ClusterClients {
   private static final int SHORT_MILLIS = 3_000;
 
-  /** The machine has a whole cluster to run, and builds besides. */
+  /** Generous because the host runs a whole cluster and builds at the same time. */
   private static final int LONG_MILLIS = 60_000;
 
   private ClusterClients() {}
 
-  /** As anybody would use it, with more patience. */
+  /** Creates an administrator client with a long request timeout. */
   static KubernetesClient administrator(ClusterLayout layout) {
     Config config = Config.fromKubeconfig(layout.kubeconfig().toFile());
     config.setRequestTimeout(LONG_MILLIS);
     return client(config);
   }
 
-  /** Gives up at once, for who asks again anyway. */
+  /** Creates a client with short timeouts and no retries, for callers that poll. */
   static KubernetesClient impatient(ClusterLayout layout) {
     Config config = Config.fromKubeconfig(layout.kubeconfig().toFile());
     config.setRequestRetryBackoffLimit(0);

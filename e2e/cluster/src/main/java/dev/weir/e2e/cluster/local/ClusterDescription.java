@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What was made for a cluster, written before it is made: whoever takes the cluster down, even
- * after a crash, needs nothing else.
+ * A persistent record of a cluster's resources. It is written before they are created, so that it
+ * is sufficient to tear the cluster down even after a crash.
  *
- * @param nodes names of the nodes; empty for a control plane alone
- * @param port of the API server on loopback
+ * @param nodes the node names; empty for a control-plane-only cluster
+ * @param port the API server's port on loopback
  */
 record ClusterDescription(List<String> nodes, int port) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where everything of a cluster is, and what it is called: files, network namespaces, cgroups,
- * addresses. The networks of two clusters never meet, since each has namespaces of its own that the
- * host has no route to; so all clusters use the same addresses.
+ * The paths, network namespaces, cgroups and addresses of a cluster. All clusters use the same
+ * addresses, because each has its own network namespaces, to which the host has no route.
  *
- * @param name of the cluster
- * @param folder of the cluster, absolute
+ * @param name the cluster name
+ * @param folder the absolute path of the cluster's directory
  */
 record ClusterLayout(String name, Path folder) {
   static final String CONTROL_PLANE_ADDRESS = "10.100.0.1";

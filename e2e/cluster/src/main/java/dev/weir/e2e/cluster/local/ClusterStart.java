@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * From nothing to a cluster that can be used.
+ * Creates a cluster and waits until it is ready.
  *
- * @param layout where it will be
- * @param binaries what it runs
- * @param progress told about every step
+ * @param layout the cluster's paths and names
+ * @param binaries the executables to run
+ * @param progress receives a message for each step
  */
 record ClusterStart(ClusterLayout layout, ClusterBinaries binaries, Progress progress) {
   private static final String FORWARD = "forward";
@@ -63,7 +63,7 @@ record ClusterStart(ClusterLayout layout, ClusterBinaries binaries, Progress pro
             FORWARD,
             new Forwarding(description.port(), layout.controlPlaneNamespace())
                 .to(forward, ClusterLayout.CONTROL_PLANE_ADDRESS, endpoints.apiPort()));
-    progress.say("network and certificates are made");
+    progress.say("created the network and certificates");
     try (KubernetesClient client = ClusterClients.impatient(layout)) {
       Readiness readiness = new Readiness(layout, client);
       prepareNodes(nodes, pki, endpoints, template);
@@ -101,10 +101,10 @@ record ClusterStart(ClusterLayout layout, ClusterBinaries binaries, Progress pro
   private void startControlPlane(ControlPlane parts, Command prefix, Readiness readiness) {
     parts.startStore(layout.processes(), prefix);
     readiness.awaitApiServer();
-    progress.say("the API server answers");
+    progress.say("the API server is ready");
     parts.startControllers(layout.processes(), prefix);
     readiness.awaitServiceAccount();
-    progress.say("controllers and scheduler work");
+    progress.say("the controller manager and scheduler are running");
   }
 
   private void prepareNodes(

@@ -9,14 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How the parts of a cluster are at one moment.
+ * A snapshot of the state of a cluster's components.
  *
- * @param parts processes by their name and how each is, and nodes as the API server sees them
- * @param isWell whether every process runs and every node is ready
+ * @param parts the state of each process by name, and of each node as the API server reports it
+ * @param isWell whether every process is running and every node is ready
  */
 public record ClusterStatus(Map<String, String> parts, boolean isWell) {
 
-  /** Looks at a cluster. */
+  /** Collects the current status of a cluster. */
   public static ClusterStatus of(LocalCluster cluster) {
     Map<String, String> parts = new LinkedHashMap<>();
     boolean well = !cluster.processes().isEmpty();
@@ -33,14 +33,14 @@ public record ClusterStatus(Map<String, String> parts, boolean isWell) {
       for (String name : cluster.nodes()) {
         Node node = client.nodes().withName(name).get();
         boolean ready = node != null && client.resource(node).isReady();
-        // The API server notices a power cut only after some seconds.
+        // The API server takes several seconds to detect a power failure.
         well &= ready && parts.containsKey(name);
         parts.putIfAbsent(name, "no power");
         parts.computeIfPresent(name, (key, state) -> state + (ready ? ", Ready" : ", not ready"));
       }
     } catch (KubernetesClientException e) {
       well = false;
-      parts.put("API server", "does not answer: " + e.getMessage());
+      parts.put("API server", "unreachable: " + e.getMessage());
     }
     return new ClusterStatus(parts, well);
   }
