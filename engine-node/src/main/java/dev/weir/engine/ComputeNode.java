@@ -17,7 +17,7 @@ import io.prometheus.client.CollectorRegistry;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
-/** A node that runs queries for gateways. */
+/** A node that executes queries on behalf of gateways. */
 public final class ComputeNode implements AutoCloseable {
   private final NodeDisks disks;
   private final EngineParts parts;
@@ -49,8 +49,8 @@ public final class ComputeNode implements AutoCloseable {
       CollectorRegistry metrics) {}
 
   /**
-   * Starts a node, which gateways find from then on. Its folders are made; what an earlier process
-   * left in them is deleted.
+   * Starts a node and makes it discoverable by gateways. Creates its directories and deletes files
+   * left there by an earlier process.
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE, PORT_IN_USE
    */
@@ -103,19 +103,19 @@ public final class ComputeNode implements AutoCloseable {
         new OwnTables(surroundings.meta(), config.cluster(), address));
   }
 
-  /** The port that it listens on. */
+  /** Returns the port that the node listens on. */
   public int port() {
     return door.port();
   }
 
-  /** Queries that the node has taken and not answered to the end. */
+  /** Returns the number of queries that the node has accepted and not yet finished. */
   public int running() {
     return door.running();
   }
 
   /**
-   * Says that it takes no more queries, waits for those that run as long as it is configured,
-   * leaves, and frees everything.
+   * Stops accepting queries, waits up to the configured timeout for running queries, deregisters
+   * the node and releases all resources.
    */
   @Override
   public void close() {

@@ -12,13 +12,16 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.duckdb.DuckDBDriver;
 
-/** Tells builds of the engine apart, which may answer a query differently. Stateless. */
+/**
+ * Identifies the engine build, because different builds may return different results for the same
+ * query. Stateless.
+ */
 final class EngineBuild {
   private static final int NAME_BYTES = 8;
 
   private EngineBuild() {}
 
-  /** A name for this build: letters and digits. */
+  /** Returns an alphanumeric identifier of this build. */
   static String name() {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -29,13 +32,16 @@ final class EngineBuild {
       digest.update(fileOf(DuckDBDriver.class).getFileName().toString().getBytes(UTF_8));
       return HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     } catch (IOException | URISyntaxException e) {
-      throw new IllegalStateException("a class cannot tell where it is from", e);
+      throw new IllegalStateException(
+          "cannot determine the code source of the engine's classes", e);
     }
   }
 
-  /** The jar that a class is in, which has its version in its name; or a folder. */
+  /**
+   * Returns the JAR (whose name includes its version) or directory that a class was loaded from.
+   */
   private static Path fileOf(Class<?> type) throws URISyntaxException {
     CodeSource source = type.getProtectionDomain().getCodeSource();
     return Path.of(source.getLocation().toURI());

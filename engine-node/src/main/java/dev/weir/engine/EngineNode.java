@@ -27,7 +27,7 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
-/** A node with both roles, gateway and compute: everything behind the doors for SQL. */
+/** A node that acts as both gateway and compute node: the engine behind the SQL endpoints. */
 public final class EngineNode implements AutoCloseable {
   private final EngineParts parts;
   private final ResultStore results;
@@ -43,14 +43,14 @@ public final class EngineNode implements AutoCloseable {
   }
 
   /**
-   * What a node needs of its surroundings; all of it stays with the caller.
+   * External dependencies of the node. The caller retains ownership of all of them.
    *
-   * @param store where the tables are
-   * @param io the same for Iceberg
-   * @param meta where names are resolved
-   * @param commands makes the runner of everything that is not a query
-   * @param finished receives each statement at its end; must not block
-   * @param metrics where the node's metrics are shown
+   * @param store object store that holds the tables
+   * @param io Iceberg access to the same store
+   * @param meta meta service, which resolves table and view names
+   * @param commands creates the runner for statements other than queries
+   * @param finished receives each statement when it finishes; must not block
+   * @param metrics registry for the node's metrics
    */
   public record Surroundings(
       ObjectStore store,
@@ -61,7 +61,7 @@ public final class EngineNode implements AutoCloseable {
       CollectorRegistry metrics) {}
 
   /**
-   * Starts a node. Its folders are made; what an earlier process left in them is deleted.
+   * Starts a node. Creates its directories and deletes files left there by an earlier process.
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
@@ -87,7 +87,10 @@ public final class EngineNode implements AutoCloseable {
         surroundings.metrics());
   }
 
-  /** As {@link #start(EngineConfig, Surroundings)}; the node closes parts and clusters. */
+  /**
+   * Like {@link #start(EngineConfig, Surroundings)}, but the node takes ownership of the given
+   * components and clusters and closes them.
+   */
   static EngineNode start(
       EngineConfig config, Surroundings surroundings, EngineParts parts, Clusters clusters) {
     ResultStore results = parts.openResults();
@@ -118,12 +121,12 @@ public final class EngineNode implements AutoCloseable {
     return new EngineNode(parts, results, shared, gateway);
   }
 
-  /** The door for all parts of the process. */
+  /** Returns the API through which other components of the process submit statements. */
   public EngineGateway gateway() {
     return gateway;
   }
 
-  /** The state of every cluster, for SHOW CLUSTERS. */
+  /** Returns the state of every cluster, for SHOW CLUSTERS. */
   public List<ClusterDirectory.Cluster> clusters() {
     return gateway.clusters();
   }
@@ -132,17 +135,17 @@ public final class EngineNode implements AutoCloseable {
     return gateway;
   }
 
-  /** Sessions for Weir's own code. */
+  /** Returns the factory of SQL sessions for internal use. */
   public SessionOpener sessions() {
     return parts.sessions();
   }
 
-  /** The allocator of everything that the node makes in Arrow. */
+  /** Returns the allocator of all of the node's Arrow buffers. */
   public BufferAllocator allocator() {
     return parts.allocator();
   }
 
-  /** Stops the queries and frees everything. */
+  /** Stops running queries and releases all resources. */
   @Override
   public void close() {
     gateway.close();

@@ -44,11 +44,11 @@ import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of every role is made of: the SQL engine, and what reads, resolves, plans and opens
- * statements for it.
+ * The components shared by all node roles: DuckDB, and the parser, resolver, planner and session
+ * factory that prepare statements for it.
  */
 final class EngineParts implements AutoCloseable {
-  /** Free space that results leave on their disk. */
+  /** Disk space that stored results must leave free. */
   private static final long DISK_RESERVE_BYTES = 512L << 20;
 
   private final EngineConfig config;
@@ -81,10 +81,11 @@ final class EngineParts implements AutoCloseable {
   }
 
   /**
-   * Starts them. Their folders are made; what an earlier process left in them is deleted.
+   * Starts the components. Creates their directories and deletes files left there by an earlier
+   * process.
    *
-   * @param relations where names are resolved
-   * @param neighbours other nodes with data files on their disks
+   * @param relations resolves table and view names
+   * @param neighbours peer nodes that may have data files in their disk caches
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   static EngineParts start(
@@ -142,7 +143,9 @@ final class EngineParts implements AutoCloseable {
     return new EngineParts(config, duck, parser, sessions, bytesRead, files, hot, load);
   }
 
-  /** The store's folder, when it is one; its files need no copies. */
+  /**
+   * Returns the store's directory, or null if the store is remote. Local files need no disk cache.
+   */
   private static @Nullable Path folderOf(ObjectStore store) {
     String prefix = "file://";
     String location = store.locationOf("x");
@@ -151,7 +154,7 @@ final class EngineParts implements AutoCloseable {
         : null;
   }
 
-  /** Where results are kept; the caller closes it. */
+  /** Opens the result store. The caller must close it. */
   ResultStore openResults() {
     EngineConfig.Result limits = config.result();
     try {
@@ -173,7 +176,7 @@ final class EngineParts implements AutoCloseable {
     }
   }
 
-  /** Runs queries here; the caller closes it. */
+  /** Creates a runner that executes queries on this node. The caller must close it. */
   LocalRunner newRunner() {
     return new LocalRunner(sessions, bytesRead, allocator, config.sqlEngine().threads());
   }
@@ -190,7 +193,10 @@ final class EngineParts implements AutoCloseable {
     return load;
   }
 
-  /** Some bytes of a data file, for another node; null when they are not all on this disk. */
+  /**
+   * Reads a byte range of a data file for a peer node. Returns null unless the whole range is in
+   * this node's disk cache.
+   */
   byte @Nullable [] readFile(FileRange wanted) {
     return files == null ? null : files.read(wanted);
   }

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import org.apache.arrow.memory.BufferAllocator;
 
 /**
- * A node that takes statements, answers from its cache, runs those that write, and has queries run
- * by compute nodes.
+ * A node that accepts statements, serves cached results, executes writes itself and dispatches
+ * queries to compute nodes.
  */
 public final class GatewayNode implements AutoCloseable {
   private final EngineNode node;
@@ -30,11 +30,13 @@ public final class GatewayNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node. Its folders are made; what an earlier process left in them is deleted.
+   * Starts a node. Creates its directories and deletes files left there by an earlier process.
    *
-   * @param config whose admission and cluster apply until meta has the warehouse's settings
-   * @param access to compute nodes
-   * @param clusters whether a ComputeCluster exists; likewise consulted only until then
+   * @param config its admission and cluster settings apply until the meta service has the
+   *     warehouse's settings
+   * @param access how to connect to compute nodes
+   * @param clusters tests whether a ComputeCluster exists; also used only until the meta service
+   *     has the settings
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static GatewayNode start(
@@ -52,52 +54,56 @@ public final class GatewayNode implements AutoCloseable {
     return new GatewayNode(node, new ClusterWatch(remote::all));
   }
 
-  /** The engine that this node wraps; closing either closes both. */
+  /** Returns the wrapped engine. Closing either the engine or this node closes both. */
   public EngineNode engine() {
     return node;
   }
 
-  /** The door for all parts of the process. */
+  /** Returns the API through which other components of the process submit statements. */
   public EngineGateway gateway() {
     return node.gateway();
   }
 
-  /** Sessions for Weir's own code. */
+  /** Returns the factory of SQL sessions for internal use. */
   public SessionOpener sessions() {
     return node.sessions();
   }
 
-  /** The allocator of everything that the node makes in Arrow. */
+  /** Returns the allocator of all of the node's Arrow buffers. */
   public BufferAllocator allocator() {
     return node.allocator();
   }
 
-  /** Tells others what is asked of each cluster. */
+  /**
+   * Returns the source that reports each cluster's load to the autoscaler and to other gateways.
+   */
   public ClusterWatch watch() {
     return watch;
   }
 
-  /** What is asked of each cluster now: what auto-scaling looks at. */
+  /** Returns the current demand on each cluster, which drives autoscaling. */
   public List<Demand> demand() {
     return node.sqlGateway().demand();
   }
 
-  /** The state of every cluster, for SHOW CLUSTERS. */
+  /** Returns the state of every cluster, for SHOW CLUSTERS. */
   public List<ClusterDirectory.Cluster> clusters() {
     return node.clusters();
   }
 
-  /** Statements that run or wait. */
+  /** Returns the number of running and queued statements. */
   public int running() {
     return node.sqlGateway().running();
   }
 
-  /** Fails all running statements with UNAVAILABLE, which their clients can still receive. */
+  /**
+   * Fails all running statements with UNAVAILABLE while their clients can still receive the error.
+   */
   public void abortRunning() {
     node.sqlGateway().abortRunning();
   }
 
-  /** Stops the queries and frees everything. */
+  /** Stops running queries and releases all resources. */
   @Override
   public void close() {
     node.close();

@@ -4,10 +4,10 @@ import dev.weir.contracts.meta.v1.Privilege;
 import java.util.List;
 import java.util.Set;
 
-/** Statements about who may do what. Administrators only. */
+/** Statements that manage users, roles and privileges. Administrators only. */
 public sealed interface AccessCommand extends Command {
 
-  /** CREATE ROLE. */
+  /** A parsed {@code CREATE ROLE} statement. */
   record CreateRole(String role, boolean ifNotExists) implements AccessCommand {
     @Override
     public String kind() {
@@ -15,7 +15,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** DROP ROLE. */
+  /** A parsed {@code DROP ROLE} statement. */
   record DropRole(String role, boolean ifExists) implements AccessCommand {
     @Override
     public String kind() {
@@ -23,7 +23,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** CREATE USER; {@code admin} gives every privilege. */
+  /** A parsed {@code CREATE USER} statement; {@code admin} grants every privilege. */
   record CreateUser(String user, boolean ifNotExists, boolean admin) implements AccessCommand {
     @Override
     public String kind() {
@@ -31,7 +31,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** DROP USER. */
+  /** A parsed {@code DROP USER} statement. */
   record DropUser(String user, boolean ifExists) implements AccessCommand {
     @Override
     public String kind() {
@@ -40,11 +40,12 @@ public sealed interface AccessCommand extends Command {
   }
 
   /**
-   * GRANT or REVOKE of privileges.
+   * A parsed {@code GRANT} or {@code REVOKE} of privileges.
    *
-   * @param grant false: revoke
-   * @param object levels of a namespace or of a table's name; empty: everything
-   * @param objectIsTable a table, so that an unqualified name is one of the default namespace
+   * @param grant true to grant, false to revoke
+   * @param object levels of the namespace or table name; empty for all objects
+   * @param objectIsTable whether the object is a table, whose unqualified name resolves in the
+   *     default namespace
    */
   record ChangeGrant(
       boolean grant,
@@ -59,7 +60,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** GRANT ROLE … TO USER, REVOKE ROLE … FROM USER. */
+  /** A parsed {@code GRANT ROLE … TO USER} or {@code REVOKE ROLE … FROM USER} statement. */
   record ChangeMembership(boolean grant, String role, String user) implements AccessCommand {
     @Override
     public String kind() {

@@ -37,13 +37,16 @@ final class AccessParser {
       throw CommandParser.notSupported(
           reader,
           reader.peek(),
-          "users sign in with tokens, not with passwords",
-          "CREATE USER " + name + ", then make a token: ./weir token --user " + name + ".");
+          "password authentication is not supported; users sign in with tokens",
+          "Run CREATE USER " + name + ", then create a token: ./weir token --user " + name + ".");
     }
     return new AccessCommand.CreateUser(name, guarded, reader.accept("ADMIN"));
   }
 
-  /** {@code GRANT SELECT, INSERT ON t TO ROLE r}, {@code GRANT ROLE r TO USER u}, REVOKE alike. */
+  /**
+   * Parses {@code GRANT SELECT, INSERT ON t TO ROLE r}, {@code GRANT ROLE r TO USER u} and the
+   * corresponding REVOKE statements.
+   */
   static Command change(TokenReader reader) {
     boolean grant = reader.expectOneOf("GRANT", "REVOKE").equals("GRANT");
     if (reader.accept("ROLE")) {
@@ -70,8 +73,8 @@ final class AccessParser {
       throw CommandParser.notSupported(
           reader,
           reader.peek(),
-          "privileges go to roles",
-          "CREATE ROLE r, GRANT … TO ROLE r, GRANT ROLE r TO USER u.");
+          "privileges can only be granted to roles, not to users",
+          "Use a role: CREATE ROLE r, GRANT … TO ROLE r, GRANT ROLE r TO USER u.");
     }
     reader.expect("ROLE");
     String role = reader.name("the name of a role");

@@ -28,7 +28,7 @@ final class AlterParser {
         reader,
         what,
         "DROP " + TokenReader.upper(what.value()) + " is not supported",
-        "NAMESPACE, TABLE, VIEW, ROLE and USER can be dropped.");
+        "DROP supports NAMESPACE, TABLE, VIEW, ROLE and USER.");
   }
 
   static Command optimize(TokenReader reader) {
@@ -43,8 +43,8 @@ final class AlterParser {
       throw CommandParser.notSupported(
           reader,
           token,
-          "CASCADE is not supported: nothing that bears data goes unnamed",
-          "Drop what is in it first, by name.");
+          "CASCADE is not supported: objects that hold data must be dropped explicitly",
+          "Drop the contained or dependent objects by name first.");
     }
     reader.accept("RESTRICT");
   }
@@ -89,11 +89,12 @@ final class AlterParser {
         what,
         "ALTER " + (view ? "VIEW" : "TABLE") + " … " + what.value() + " is not supported",
         view
-            ? "RENAME TO is."
-            : "ADD, DROP and RENAME COLUMN, ALTER COLUMN … COMMENT, SET and RENAME TO are.");
+            ? "ALTER VIEW supports only RENAME TO."
+            : "ALTER TABLE supports ADD, DROP and RENAME COLUMN, ALTER COLUMN … COMMENT, "
+                + "SET and RENAME TO.");
   }
 
-  // A new name without a namespace stays in the namespace of the old one.
+  // An unqualified new name stays in the namespace of the old name.
   private static TableIdentifier newName(TokenReader reader, TableIdentifier old) {
     TableIdentifier name = reader.tableName("the new name");
     return name.namespace().isEmpty() ? TableIdentifier.of(old.namespace(), name.name()) : name;

@@ -8,18 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells commands from queries by their first words, and parses the commands. Stateless. */
+/**
+ * Distinguishes commands from queries by their leading keywords, and parses the commands.
+ * Stateless.
+ */
 public final class CommandParser {
 
   private static final String NO_SETTINGS =
-      "Sessions have no settings of the SQL engine; the ComputeCluster sets its limits.";
+      "Sessions cannot change SQL engine settings. Configure limits on the " + "ComputeCluster.";
   private static final String NO_OUTSIDE =
-      "Sessions reach tables only. Load files with ./weir load TABLE FILE.";
+      "Sessions can only access tables. Load files with ./weir load TABLE FILE.";
   private static final String ONE_STATEMENT =
-      "Every statement is a transaction of its own: it is committed whole or not at all. Leave"
-          + " BEGIN and COMMIT out.";
+      "Omit BEGIN and COMMIT: every statement runs in its own transaction and commits "
+          + "atomically.";
 
-  /** What is understood and refused, and what to do instead. */
+  /** Leading keywords of unsupported statements, each with a hint that names an alternative. */
   private static final Map<String, String> REFUSED =
       Map.ofEntries(
           Map.entry("ATTACH", NO_OUTSIDE),
@@ -29,29 +32,37 @@ public final class CommandParser {
           Map.entry("UPDATE EXTENSIONS", NO_OUTSIDE),
           Map.entry("PRAGMA", NO_SETTINGS),
           Map.entry("RESET", NO_SETTINGS),
-          Map.entry("EXPORT", "Ask for the rows with SELECT and save the result."),
+          Map.entry("EXPORT", "Query the rows with SELECT and save the result."),
           Map.entry("IMPORT", NO_OUTSIDE),
-          Map.entry("CALL", "Table functions are asked with SELECT * FROM function(…)."),
-          Map.entry("CHECKPOINT", "Every statement that succeeded is durable."),
-          Map.entry("FORCE", "Every statement that succeeded is durable."),
+          Map.entry("CALL", "Call table functions with SELECT * FROM function(…)."),
+          Map.entry(
+              "CHECKPOINT", "No checkpoint is needed: every successful statement is durable."),
+          Map.entry("FORCE", "No checkpoint is needed: every successful statement is durable."),
           Map.entry(
               "VACUUM", "VACUUM TABLE deletes orphan files; OPTIMIZE TABLE merges small ones."),
-          Map.entry("ANALYZE", "Statistics are kept with every data file."),
+          Map.entry(
+              "ANALYZE", "ANALYZE is not needed: statistics are stored with every data file."),
           Map.entry("BEGIN", ONE_STATEMENT),
           Map.entry("START", ONE_STATEMENT),
           Map.entry("COMMIT", ONE_STATEMENT),
           Map.entry("END", ONE_STATEMENT),
           Map.entry("ROLLBACK", ONE_STATEMENT),
           Map.entry("ABORT", ONE_STATEMENT),
-          Map.entry("PREPARE", "Send parameters with the statement: ? or $1."),
-          Map.entry("EXECUTE", "Send parameters with the statement: ? or $1."),
-          Map.entry("DEALLOCATE", "Send parameters with the statement: ? or $1."),
+          Map.entry(
+              "PREPARE",
+              "Use ? or $1 placeholders and send the parameter values with the statement."),
+          Map.entry(
+              "EXECUTE",
+              "Use ? or $1 placeholders and send the parameter values with the statement."),
+          Map.entry(
+              "DEALLOCATE",
+              "Use ? or $1 placeholders and send the parameter values with the statement."),
           Map.entry("MERGE", "Use INSERT OR REPLACE INTO, UPDATE or DELETE."),
-          Map.entry("COMMENT", "Give comments in CREATE TABLE or ALTER TABLE … ADD COLUMN."));
+          Map.entry("COMMENT", "Specify comments in CREATE TABLE or ALTER TABLE … ADD COLUMN."));
 
   private CommandParser() {}
 
-  /** As {@link CommandRunner#parse}. */
+  /** Implements {@link CommandRunner#parse}. */
   public static Optional<Command> parse(String sql) {
     TokenReader reader = new TokenReader(sql);
     while (reader.accept(';')) {
@@ -92,7 +103,7 @@ public final class CommandParser {
       default -> {
         String hint = REFUSED.get(head);
         if (hint != null) {
-          throw notSupported(reader, first, head + " is not open to sessions", hint);
+          throw notSupported(reader, first, head + " is not supported", hint);
         }
         yield null;
       }
@@ -120,13 +131,13 @@ public final class CommandParser {
       throw notSupported(
           reader,
           first,
-          "USE is not open to sessions",
+          "USE is only supported as USE CLUSTER",
           "Write names as namespace.table. USE CLUSTER name selects a ComputeCluster.");
     }
     return cluster(reader);
   }
 
-  /** Names of resources are in lower case, so an unquoted name is folded. */
+  /** Parses a cluster name. Resource names are lower case, so an unquoted name is lowercased. */
   private static Command cluster(TokenReader reader) {
     Token name = reader.next();
     boolean quoted = name.kind() == Token.Kind.STRING || name.kind() == Token.Kind.QUOTED_NAME;
@@ -151,9 +162,9 @@ public final class CommandParser {
       throw notSupported(
           reader,
           first,
-          "the time for a statement is given with it, not before",
-          "Use ./weir sql --timeout, timeoutMillis of REST, or the header statement_timeout of"
-              + " Flight SQL.");
+          "statement_timeout cannot be changed with SET; pass the timeout with each " + "statement",
+          "Use ./weir sql --timeout, the REST field timeoutMillis, or the Flight SQL "
+              + "header statement_timeout.");
     }
     if (reader.accept("cluster")) {
       if (!reader.accept('=')) {
@@ -163,7 +174,7 @@ public final class CommandParser {
     }
     if (!reader.accept("max_threads")) {
       throw notSupported(
-          reader, first, "SET " + reader.peek().value() + " is not open to sessions", NO_SETTINGS);
+          reader, first, "SET " + reader.peek().value() + " is not supported", NO_SETTINGS);
     }
     if (!reader.accept('=')) {
       reader.expect("TO");
@@ -174,8 +185,8 @@ public final class CommandParser {
         || Integer.parseInt(value.value()) > SetCommand.MAX_THREADS_LIMIT) {
       throw reader.error(
           value,
-          "max_threads is a number from 1 to " + SetCommand.MAX_THREADS_LIMIT,
-          "SET max_threads = 16");
+          "max_threads must be a number from 1 to " + SetCommand.MAX_THREADS_LIMIT,
+          "Example: SET max_threads = 16");
     }
     return new SetCommand(Integer.parseInt(value.value()));
   }

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command answers: a few rows.
+ * The result of a command: a small set of rows.
  *
- * @param columns for DML one column {@code count}; for DDL one column {@code status}
- * @param rows values of String, Long, Double, Boolean or null, in the order of the columns
- * @param affectedRows rows that were inserted, changed or deleted; -1 when that means nothing
+ * @param columns a single {@code count} column for DML, a single {@code status} column for DDL
+ * @param rows String, Long, Double, Boolean or null values, in column order
+ * @param affectedRows number of rows inserted, updated or deleted; -1 if not applicable
  */
 public record CommandResult(
     List<ResultColumn> columns, List<List<@Nullable Object>> rows, long affectedRows) {}

@@ -9,68 +9,71 @@ import java.util.Optional;
 /**
  * Parses and runs every statement that is not a query. Thread-safe.
  *
- * <p>The gateway asks {@link #parse} first; what it does not know is a query for the SQL engine.
+ * <p>The gateway calls {@link #parse} first and treats any statement that is not a command as a
+ * query for DuckDB.
  */
 public interface CommandRunner {
 
   /**
-   * The command that {@code sql} is, or empty when it is a query (SELECT, VALUES, FROM, WITH …
+   * Parses {@code sql} as a command. Returns empty for a query (SELECT, VALUES, FROM, WITH …
    * SELECT) or EXPLAIN.
    *
-   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR with its place,
-   *     STATEMENT_NOT_SUPPORTED for SET, ATTACH, INSTALL, LOAD, PRAGMA and everything else that is
-   *     not open to sessions
+   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR with its position;
+   *     STATEMENT_NOT_SUPPORTED for SET, ATTACH, INSTALL, LOAD, PRAGMA and other statements that
+   *     sessions may not run
    */
   Optional<Command> parse(String sql);
 
   /**
-   * SQL types of the statement's parameters, in order, without running it.
+   * Returns the SQL types of the command's parameters, in order, without running the command.
    *
-   * @throws dev.weir.contracts.error.WeirException TABLE_NOT_FOUND and so on, for a statement with
-   *     parameters alone
+   * @throws dev.weir.contracts.error.WeirException resolution errors such as TABLE_NOT_FOUND, but
+   *     only if the statement has parameters
    */
   List<String> parameterTypes(Command command, QueryContext context);
 
   /**
-   * Whether it can be run for many rows of parameters in one commit, with the same effect as for
-   * one after the other.
+   * Returns whether the command can run for a batch of parameter rows in a single commit, with the
+   * same effect as running it once per row.
    */
   boolean takesRows(Command command);
 
   /**
-   * Runs it to its end: committed, or without any effect.
+   * Runs the command atomically: it either commits or has no effect.
    *
-   * @param context whose caller must have the right for it
-   * @param progress told of rows as they are written; called from any thread
-   * @throws InterruptedException when it was cancelled; nothing was committed
+   * @param context identifies the caller, who must have the required privileges
+   * @param progress notified as rows are written; may be called from any thread
+   * @throws InterruptedException if the command was cancelled; nothing was committed
    */
   CommandResult run(Command command, QueryContext context, Progress progress)
       throws InterruptedException;
 
   /**
-   * Updates the catalog where the columns of the external tables in {@code resolution} differ from
-   * those in their databases.
+   * Updates the catalog if the columns of any external table in {@code resolution} differ from
+   * those in its database.
    *
-   * @return whether any did, so that the statement has to be resolved again
+   * @return whether any columns changed, in which case the statement must be resolved again
    */
   default boolean refreshColumns(Resolution resolution, QueryContext context) {
     return false;
   }
 
-  /** Told how far a command has come. */
+  /** Receives progress reports from a running command. */
   interface Progress {
     /**
-     * @param rows rows so far
-     * @param bytes bytes so far
-     * @param percent 0 to 100, or -1 when unknown
+     * Reports the command's progress.
+     *
+     * @param rows rows processed so far
+     * @param bytes bytes processed so far
+     * @param percent 0 to 100, or -1 if unknown
      */
     void report(long rows, long bytes, double percent);
 
     /**
-     * Told before a table is written or a view is made.
+     * Reports lineage before a table is written or a view is created.
      *
-     * @param made what it is made of
-     * @param views what the views are made of that the command reads
+     * @param made lineage of the table or view being written
+     * @param views lineage of the views that the command reads
      */
     default void makes(Derivation made, List<Derivation> views) {}
 

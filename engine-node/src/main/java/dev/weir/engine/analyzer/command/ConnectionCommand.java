@@ -1,14 +1,15 @@
 package dev.weir.engine.analyzer.command;
 
-/** Statements about connections to databases outside. Administrators only. */
+/** Statements that manage connections to external databases. Administrators only. */
 public sealed interface ConnectionCommand extends Command {
 
   /**
-   * CREATE CONNECTION. Brings the tables of the database into the catalog. When the database cannot
-   * be reached, the catalog keeps the tables that it has; OR REPLACE then keeps a connection that
-   * has none, too, so that people find it and see why.
+   * A parsed {@code CREATE CONNECTION} statement, which registers the database's tables in the
+   * catalog. If the database is unreachable, the catalog retains the tables already registered.
+   * With OR REPLACE, the connection is then saved even if it has no tables, so that users can find
+   * it and see the error.
    *
-   * @param settings as JSON
+   * @param settings connection settings as JSON
    */
   record CreateConnection(String name, String settings, boolean orReplace)
       implements ConnectionCommand {
@@ -18,7 +19,7 @@ public sealed interface ConnectionCommand extends Command {
     }
   }
 
-  /** DROP CONNECTION. */
+  /** A parsed {@code DROP CONNECTION} statement. */
   record DropConnection(String name, boolean ifExists) implements ConnectionCommand {
     @Override
     public String kind() {
@@ -26,7 +27,10 @@ public sealed interface ConnectionCommand extends Command {
     }
   }
 
-  /** TEST CONNECTION. Says what the database has, or why it cannot be reached; changes nothing. */
+  /**
+   * A parsed {@code TEST CONNECTION} statement, which reports the database's contents or the reason
+   * it is unreachable, and changes nothing.
+   */
   record TestConnection(String name) implements ConnectionCommand {
     @Override
     public String kind() {
@@ -34,7 +38,7 @@ public sealed interface ConnectionCommand extends Command {
     }
   }
 
-  /** SHOW CONNECTIONS. */
+  /** A parsed {@code SHOW CONNECTIONS} statement. */
   record ShowConnections() implements ConnectionCommand {
     @Override
     public String kind() {

@@ -4,7 +4,7 @@ package dev.weir.engine.analyzer.command;
 final class ConnectionParser {
   private ConnectionParser() {}
 
-  /** Whether a statement that begins with CREATE or DROP is about one. */
+  /** Returns whether the CREATE or DROP statement at the cursor refers to a connection. */
   static boolean isNext(TokenReader reader) {
     int ahead = reader.peek(1).isWord("OR") && reader.peek(2).isWord("REPLACE") ? 3 : 1;
     return reader.peek(ahead).isWord("CONNECTION");

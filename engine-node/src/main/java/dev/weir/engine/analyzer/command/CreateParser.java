@@ -38,7 +38,7 @@ final class CreateParser {
         reader,
         what,
         "CREATE " + TokenReader.upper(what.value()) + " is not supported",
-        "NAMESPACE, TABLE, VIEW, ROLE, USER and CONNECTION can be created.");
+        "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER and CONNECTION.");
   }
 
   private static Command table(TokenReader reader, boolean orReplace) {
@@ -59,19 +59,20 @@ final class CreateParser {
     clauses.read(reader);
     if (reader.accept("AS")) {
       if (!columns.isEmpty()) {
-        throw reader.unexpected("the end of the statement: columns come from the query");
+        throw reader.unexpected(
+            "the end of the statement (CREATE TABLE AS takes its columns from the query)");
       }
       SqlSlice query = reader.sliceToEnd("a query");
       return new TableCommand.CreateTableAs(name, ifNotExists, orReplace, clauses.get(), query);
     }
     if (columns.isEmpty()) {
-      throw reader.unexpected("the columns in brackets, or AS SELECT");
+      throw reader.unexpected("a column list in parentheses, or AS SELECT");
     }
     return new TableCommand.CreateTable(
         name, ifNotExists, orReplace, List.copyOf(columns), clauses.get());
   }
 
-  /** {@code name TYPE [NOT NULL | NULL | PRIMARY KEY | COMMENT 'text']…}. */
+  /** Parses {@code name TYPE [NOT NULL | NULL | PRIMARY KEY | COMMENT 'text']…}. */
   static ColumnDefinition column(TokenReader reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
     SqlType type = reader.type();
@@ -92,7 +93,7 @@ final class CreateParser {
             reader,
             option,
             TokenReader.upper(option.value()) + " is not supported for columns",
-            "A column has a type, NOT NULL and COMMENT.");
+            "A column definition supports a type, NOT NULL and COMMENT.");
       } else {
         return new ColumnDefinition(name, type, required, comment);
       }
@@ -118,7 +119,7 @@ final class CreateParser {
         name, ifNotExists, orReplace, columns, reader.sliceToEnd("a query"));
   }
 
-  /** {@code (name = value, …)}; names in lower case. */
+  /** Parses {@code (name = value, …)} and lowercases the names. */
   static Map<String, String> options(TokenReader reader) {
     Map<String, String> options = new LinkedHashMap<>();
     reader.expect('(');
@@ -140,7 +141,7 @@ final class CreateParser {
     return options;
   }
 
-  /** What may stand behind the columns, in any order. */
+  /** The optional clauses that follow the column list, in any order. */
   static final class Clauses {
     private List<String> primaryKey = List.of();
     private final List<PartitionColumn> partitioning = new ArrayList<>();
@@ -161,7 +162,9 @@ final class CreateParser {
     private void keyOnce(TokenReader reader, Token at) {
       if (!primaryKey.isEmpty()) {
         throw reader.error(
-            at, "the primary key is given twice", "Name all its columns once: PRIMARY KEY (a, b).");
+            at,
+            "the primary key is specified twice",
+            "List all key columns in one clause: PRIMARY KEY (a, b).");
       }
     }
 

@@ -8,16 +8,17 @@ import org.jspecify.annotations.Nullable;
 /** Statements that change the rows of a table. */
 public sealed interface DataCommand extends Command {
 
-  /** The table whose rows change. */
+  /** Returns the target table. */
   TableIdentifier table();
 
   /**
-   * INSERT INTO.
+   * A parsed {@code INSERT INTO} statement.
    *
-   * @param alias of the table in what is done on a conflict; null when the statement gives none
-   * @param columns empty: all, in the order of the table
-   * @param orReplace rows of the same key are replaced
-   * @param conflict what is done with a row whose key is there; null: the statement fails
+   * @param alias table alias for use in the ON CONFLICT clause; null if absent
+   * @param columns target columns; empty for all columns in table order
+   * @param orReplace whether existing rows with the same key are replaced
+   * @param conflict action for a row whose key already exists; if null, such a row fails the
+   *     statement
    */
   record Insert(
       TableIdentifier table,
@@ -34,21 +35,21 @@ public sealed interface DataCommand extends Command {
   }
 
   /**
-   * ON CONFLICT.
+   * An {@code ON CONFLICT} clause.
    *
-   * @param offset of the columns in the statement
-   * @param key names of the columns that conflict; empty: those of the primary key
-   * @param assignments of DO UPDATE; empty: DO NOTHING
-   * @param where which of the rows that are there change; null: all
+   * @param offset position of the column list in the statement
+   * @param key conflict target columns; empty for the primary key
+   * @param assignments the DO UPDATE assignments; empty for DO NOTHING
+   * @param where selects the existing rows to update; null for all
    */
   record Conflict(
       int offset, List<String> key, List<Assignment> assignments, @Nullable SqlSlice where) {}
 
   /**
-   * COPY … FROM one or more files.
+   * A parsed {@code COPY … FROM} statement with one or more files.
    *
-   * @param columns empty: as the file names them
-   * @param options names in lower case; a flag without a value is {@code true}
+   * @param columns target columns; empty to use the file's column names
+   * @param options keyed by lowercase name; a flag without a value is {@code true}
    */
   record Copy(
       TableIdentifier table, List<String> columns, List<String> files, Map<String, String> options)
@@ -60,10 +61,10 @@ public sealed interface DataCommand extends Command {
   }
 
   /**
-   * DELETE FROM.
+   * A parsed {@code DELETE FROM} statement.
    *
-   * @param alias null when the statement gives none
-   * @param where null: every row
+   * @param alias table alias; null if absent
+   * @param where row filter; null for all rows
    */
   record Delete(TableIdentifier table, @Nullable String alias, @Nullable SqlSlice where)
       implements DataCommand {
@@ -73,14 +74,14 @@ public sealed interface DataCommand extends Command {
     }
   }
 
-  /** {@code column = value} of an UPDATE. */
+  /** A {@code column = value} assignment of an UPDATE. */
   record Assignment(String column, int offset, SqlSlice value) {}
 
   /**
-   * UPDATE.
+   * A parsed {@code UPDATE} statement.
    *
-   * @param alias null when the statement gives none
-   * @param where null: every row
+   * @param alias table alias; null if absent
+   * @param where row filter; null for all rows
    */
   record Update(
       TableIdentifier table,
@@ -94,7 +95,7 @@ public sealed interface DataCommand extends Command {
     }
   }
 
-  /** TRUNCATE: every row goes, the table stays. */
+  /** A parsed {@code TRUNCATE} statement, which deletes all rows but not the table. */
   record Truncate(TableIdentifier table) implements DataCommand {
     @Override
     public String kind() {

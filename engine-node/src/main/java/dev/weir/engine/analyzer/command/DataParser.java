@@ -28,8 +28,8 @@ final class DataParser {
       throw CommandParser.notSupported(
           reader,
           reader.peek(),
-          "INSERT OR … knows REPLACE and IGNORE only",
-          "Use INSERT OR REPLACE INTO, or ON CONFLICT behind the rows.");
+          "INSERT OR … supports only REPLACE and IGNORE",
+          "Use INSERT OR REPLACE INTO, or add an ON CONFLICT clause after the rows.");
     }
     reader.expect("INTO");
     TableIdentifier table = reader.tableName("the name of the table");
@@ -48,7 +48,10 @@ final class DataParser {
     Token on = reader.peek();
     if (reader.accept("ON", "CONFLICT")) {
       if (orReplace || orIgnore) {
-        throw reader.error(on, "the statement says twice what a conflict does", "Leave one out.");
+        throw reader.error(
+            on,
+            "ON CONFLICT cannot be combined with OR REPLACE or OR IGNORE",
+            "Remove one of the two clauses.");
       }
       conflict = conflict(reader);
     }
@@ -56,14 +59,19 @@ final class DataParser {
     return new DataCommand.Insert(table, alias, columns, orReplace, slice, conflict);
   }
 
-  /** Not the ON of a join with something that is called conflict. */
+  /**
+   * Returns whether ON CONFLICT follows, as opposed to a join condition on a table named
+   * "conflict".
+   */
   private static boolean isConflict(TokenReader reader) {
     return reader.peek().isWord("ON")
         && reader.peek(1).isWord("CONFLICT")
         && !reader.peek(2).isSymbol('.');
   }
 
-  /** {@code [(a, b)] DO NOTHING} or {@code [(a, b)] DO UPDATE SET a = …, b = … [WHERE …]}. */
+  /**
+   * Parses {@code [(a, b)] DO NOTHING} or {@code [(a, b)] DO UPDATE SET a = …, b = … [WHERE …]}.
+   */
   private static Conflict conflict(TokenReader reader) {
     Token target = reader.peek();
     if (target.isWord("ON")) {
@@ -71,7 +79,7 @@ final class DataParser {
           reader,
           target,
           "ON CONFLICT ON CONSTRAINT is not supported",
-          "Name the columns of the primary key: ON CONFLICT (a, b).");
+          "List the primary key columns: ON CONFLICT (a, b).");
     }
     List<String> key = target.isSymbol('(') ? reader.nameList("the name of a column") : List.of();
     reader.expect("DO");
@@ -97,7 +105,10 @@ final class DataParser {
   private static void refuseTail(TokenReader reader) {
     if (reader.peek().isWord("RETURNING")) {
       throw CommandParser.notSupported(
-          reader, reader.peek(), "RETURNING is not supported", "Ask with SELECT afterwards.");
+          reader,
+          reader.peek(),
+          "RETURNING is not supported",
+          "Query the rows with a separate SELECT.");
     }
   }
 
@@ -126,7 +137,7 @@ final class DataParser {
       } while (reader.accept(','));
       reader.expect(')');
     } else if (with) {
-      throw reader.unexpected("options in brackets");
+      throw reader.unexpected("options in parentheses");
     }
     return new DataCommand.Copy(table, columns, List.copyOf(files), options);
   }
@@ -135,8 +146,8 @@ final class DataParser {
     return CommandParser.notSupported(
         reader,
         at,
-        "COPY … TO a file is not open to sessions",
-        "Ask with SELECT and save the result: ./weir sql \"SELECT …\" --format csv.");
+        "COPY … TO a file is not supported",
+        "Run a SELECT and save its result: ./weir sql \"SELECT …\" --format csv.");
   }
 
   private static void option(TokenReader reader, Map<String, String> options) {
@@ -149,7 +160,7 @@ final class DataParser {
       text = reader.optionValue();
     }
     if (options.put(name, text) != null) {
-      throw reader.error(at, "the option " + name + " is given twice", null);
+      throw reader.error(at, "the option " + name + " is specified twice", null);
     }
   }
 
@@ -196,7 +207,10 @@ final class DataParser {
     reader.expect('=');
     if (reader.peek().isWord("DEFAULT")) {
       throw CommandParser.notSupported(
-          reader, reader.peek(), "columns have no defaults", "Write NULL or a value.");
+          reader,
+          reader.peek(),
+          "column defaults are not supported",
+          "Specify NULL or a value instead of DEFAULT.");
     }
     SqlSlice value =
         reader.sliceUntil(

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Parses the terms of PARTITION BY: {@code column}, {@code day(column)}, {@code bucket(16,
- * column)}. Other engines write {@code days(column)} and {@code bucket(column, 16)}, which is
- * taken, too. Stateless.
+ * column)}. Also accepts the spellings of other engines, {@code days(column)} and {@code
+ * bucket(column, 16)}. Stateless.
  */
 final class PartitionParser {
   private static final Set<PartitionTransform> WITH_WIDTH =
@@ -33,9 +33,9 @@ final class PartitionParser {
                 () ->
                     reader.error(
                         first,
-                        "files cannot be split by " + name,
-                        "Split them by a column, or by year, month, day or hour of one, bucket(16,"
-                            + " column) or truncate(4, column)."));
+                        "unknown partition transform " + name,
+                        "Partition by a column, by the year, month, day or hour of a "
+                            + "column, by bucket(16, column) or by truncate(4, column)."));
     int width = 0;
     if (WITH_WIDTH.contains(transform) && reader.peek().kind() == Kind.NUMBER) {
       width = width(reader);

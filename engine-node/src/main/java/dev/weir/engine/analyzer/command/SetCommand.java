@@ -1,13 +1,13 @@
 package dev.weir.engine.analyzer.command;
 
 /**
- * SET max_threads: the one setting that a statement may name. It changes no query; EXPLAIN PIPELINE
- * prints that many processors.
+ * A parsed {@code SET max_threads} statement. The setting does not affect query execution; it only
+ * sets the number of processors that EXPLAIN PIPELINE prints.
  *
  * @param maxThreads 1 to 1,024
  */
 public record SetCommand(int maxThreads) implements Command {
-  /** The most that may be asked for. */
+  /** The largest allowed value of {@code max_threads}. */
   public static final int MAX_THREADS_LIMIT = 1_024;
 
   @Override

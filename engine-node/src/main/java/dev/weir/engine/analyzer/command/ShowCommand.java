@@ -4,14 +4,14 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** Statements that tell what there is. */
+/** SHOW and DESCRIBE statements, which list or describe objects. */
 public sealed interface ShowCommand extends Command {
 
   /**
-   * SHOW TABLES.
+   * A parsed {@code SHOW TABLES} statement.
    *
-   * @param namespace null: the default one of the query
-   * @param like a pattern for the names, as of LIKE; null: all
+   * @param namespace null for the statement's default namespace
+   * @param like LIKE pattern for table names; null for all tables
    */
   record ShowTables(@Nullable Namespace namespace, boolean all, @Nullable String like)
       implements ShowCommand {
@@ -21,7 +21,7 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** SHOW COLUMNS FROM, DESCRIBE. */
+  /** A parsed {@code SHOW COLUMNS FROM} or {@code DESCRIBE} of a table or view. */
   record ShowColumns(TableIdentifier relation) implements ShowCommand {
     @Override
     public String kind() {
@@ -29,7 +29,7 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** DESCRIBE of a query. */
+  /** A parsed {@code DESCRIBE} of a query. */
   record DescribeQuery(SqlSlice query) implements ShowCommand {
     @Override
     public String kind() {
@@ -37,7 +37,7 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** SHOW CREATE TABLE or VIEW. */
+  /** A parsed {@code SHOW CREATE TABLE} or {@code SHOW CREATE VIEW} statement. */
   record ShowCreate(TableIdentifier relation) implements ShowCommand {
     @Override
     public String kind() {
@@ -45,7 +45,7 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** SHOW SNAPSHOTS FROM. */
+  /** A parsed {@code SHOW SNAPSHOTS FROM} statement. */
   record ShowSnapshots(TableIdentifier table) implements ShowCommand {
     @Override
     public String kind() {
@@ -53,7 +53,10 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** SHOW FILES or PARTITIONS FROM: a data file is what the key splits a table into. */
+  /**
+   * A parsed {@code SHOW FILES FROM} or {@code SHOW PARTITIONS FROM} statement. A keyed table is
+   * split into data files by key range.
+   */
   record ShowFiles(TableIdentifier table, boolean partitions) implements ShowCommand {
     @Override
     public String kind() {
@@ -61,7 +64,7 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** The lists of a tenant that need no further words. */
+  /** A SHOW statement without arguments that lists objects of the tenant. */
   record ShowList(Subject subject) implements ShowCommand {
     @Override
     public String kind() {
@@ -69,7 +72,7 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** What {@link ShowList} lists. */
+  /** The kind of object that {@link ShowList} lists. */
   enum Subject {
     NAMESPACES,
     USERS,

@@ -50,8 +50,9 @@ final class ShowParser {
               reader,
               what,
               "SHOW " + TokenReader.upper(what.value()) + " is not supported",
-              "SHOW knows TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS FROM, FILES"
-                  + " FROM, PARTITIONS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS and CONNECTIONS.");
+              "SHOW supports TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
+                  + "FROM, FILES FROM, PARTITIONS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
+                  + " and CONNECTIONS.");
     };
   }
 

@@ -6,18 +6,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A part of a statement that only the SQL engine understands: a query or an expression. It is kept
- * as text, never rewritten but for the values of its parameters. Immutable.
+ * A query or expression within a command, which is passed to DuckDB unparsed. The text is never
+ * rewritten except to substitute parameter values. Immutable.
  *
- * @param statement where it was cut from
- * @param offset of its first UTF-16 unit in the statement
- * @param text as written, without a trailing semicolon
- * @param parameters the {@code ?} and {@code $1} in it, in order
+ * @param statement the enclosing statement
+ * @param offset start of the slice in the statement, in UTF-16 units
+ * @param text the text as written, without a trailing semicolon
+ * @param parameters the {@code ?} and {@code $1} placeholders in the slice, in order
  */
 public record SqlSlice(
     StatementText statement, int offset, String text, List<Parameter> parameters) {
 
-  /** The text from {@code start} to {@code end}, exclusive, with the parameters in it. */
+  /** Returns the sub-slice from {@code start} to {@code end} (exclusive), with its parameters. */
   public SqlSlice part(int start, int end) {
     int found =
         Collections.binarySearch(
@@ -31,11 +31,11 @@ public record SqlSlice(
   }
 
   /**
-   * A placeholder of a value.
+   * A parameter placeholder.
    *
-   * @param offset in the slice
-   * @param length of the placeholder
-   * @param index of the value, from 0
+   * @param offset start of the placeholder in the slice
+   * @param length length of the placeholder text
+   * @param index zero-based index of the parameter value
    */
   public record Parameter(int offset, int length, int index) {}
 }

@@ -14,10 +14,10 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From types of SQL, as DuckDB names them, to types of Iceberg. Stateless.
+ * Maps DuckDB SQL types to Iceberg types. Stateless.
  *
- * <p>Iceberg has no small or unsigned integers: they get the next larger type that holds every
- * value.
+ * <p>Iceberg has no small or unsigned integers, so these map to the next larger type that holds
+ * every value.
  */
 public final class SqlTypes {
   private static final int DECIMAL_PRECISION_MAX = 38;
@@ -25,25 +25,25 @@ public final class SqlTypes {
   private SqlTypes() {}
 
   /**
-   * The type of a column that somebody declares.
+   * Returns the Iceberg type for a column declared in DDL.
    *
-   * @param ids gives each nested field an id; ids are preliminary, the catalog makes new ones
-   * @throws WeirException TYPE_MISMATCH for a type that tables cannot have
+   * @param ids assigns provisional IDs to nested fields; the catalog reassigns them
+   * @throws WeirException TYPE_MISMATCH for a type that tables do not support
    */
   public static Type declared(String column, SqlType type, AtomicInteger ids) {
     return toIceberg(column, type, ids, false);
   }
 
   /**
-   * The type for a column of a query or file, whose type DuckDB's DESCRIBE printed. What tables
-   * cannot have is widened or narrowed to what holds its usual values: HUGEINT becomes
+   * Returns the Iceberg type for a query or file column, given its type as printed by DuckDB's
+   * DESCRIBE. An unsupported type maps to a type that holds its typical values: HUGEINT becomes
    * DECIMAL(38,0), TIMESTAMP_NS becomes TIMESTAMP.
    */
   public static Type derived(String column, String engineType, AtomicInteger ids) {
     return toIceberg(column, parse(engineType), ids, true);
   }
 
-  /** The structure of a type that DuckDB's DESCRIBE printed. */
+  /** Parses a type name printed by DuckDB's DESCRIBE. */
   public static SqlType parse(String engineType) {
     try {
       return SqlType.parse(engineType);
@@ -98,15 +98,15 @@ public final class SqlTypes {
         if (lenient) {
           yield Types.TimestampType.withoutZone();
         }
-        throw refused(column, type.kind(), "Use TIMESTAMP, which has microseconds.");
+        throw refused(column, type.kind(), "Use TIMESTAMP, which has microsecond precision.");
       }
       default ->
           throw refused(
               column,
               type.kind(),
-              "Types are BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, FLOAT, DOUBLE,"
-                  + " DECIMAL(p,s), VARCHAR, DATE, TIME, TIMESTAMP, TIMESTAMPTZ, UUID, BLOB, T[],"
-                  + " STRUCT(…) and MAP(k, v).");
+              "Supported types are BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, FLOAT, "
+                  + "DOUBLE, DECIMAL(p,s), VARCHAR, DATE, TIME, TIMESTAMP, TIMESTAMPTZ, UUID,"
+                  + " BLOB, T[], STRUCT(…) and MAP(k, v).");
     };
   }
 
@@ -163,7 +163,7 @@ public final class SqlTypes {
       throw refused(
           column,
           "DECIMAL(" + precision + "," + scale + ")",
-          "Precision is 1 to 38, scale at most the precision.");
+          "Precision must be 1 to 38, and scale must not exceed precision.");
     }
     return Types.DecimalType.of(precision, scale);
   }

@@ -9,12 +9,12 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statements that change what there is: namespaces, tables, views. A table name without a namespace
- * is one in the default namespace of the query.
+ * DDL statements for namespaces, tables and views. An unqualified table name refers to the
+ * statement's default namespace.
  */
 public sealed interface TableCommand extends Command {
 
-  /** CREATE NAMESPACE. */
+  /** A parsed {@code CREATE NAMESPACE} statement. */
   record CreateNamespace(Namespace namespace, boolean ifNotExists) implements TableCommand {
     @Override
     public String kind() {
@@ -22,7 +22,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** DROP NAMESPACE; only an empty one goes. */
+  /** A parsed {@code DROP NAMESPACE} statement. The namespace must be empty. */
   record DropNamespace(Namespace namespace, boolean ifExists) implements TableCommand {
     @Override
     public String kind() {
@@ -33,14 +33,14 @@ public sealed interface TableCommand extends Command {
   /**
    * A column of a new table.
    *
-   * @param comment null when there is none
+   * @param comment null if absent
    */
   record ColumnDefinition(String name, SqlType type, boolean required, @Nullable String comment) {}
 
   /** A column of an ORDER BY clause. Nulls come last when ascending, first when descending. */
   record SortColumn(String name, boolean descending) {}
 
-  /** How a value becomes that of its partition, as Iceberg defines it. */
+  /** An Iceberg partition transform, which maps a column value to a partition value. */
   enum PartitionTransform {
     IDENTITY,
     YEAR,
@@ -54,16 +54,16 @@ public sealed interface TableCommand extends Command {
   /**
    * A term of a PARTITION BY clause.
    *
-   * @param width how many buckets, or the width of a stripe; 0 for other transforms
+   * @param width bucket count or truncation width; 0 for other transforms
    */
   record PartitionColumn(String name, PartitionTransform transform, int width) {}
 
   /**
-   * What CREATE TABLE says beside columns.
+   * The clauses of CREATE TABLE other than the column list.
    *
-   * @param primaryKey names of columns, in order; empty when the statement has none
-   * @param partitioning empty: the files are not split
-   * @param options of the WITH clause, names in lower case
+   * @param primaryKey key column names, in order; empty if there is no primary key
+   * @param partitioning empty for an unpartitioned table
+   * @param options options of the WITH clause, keyed by lowercase name
    */
   record TableClauses(
       List<String> primaryKey,
@@ -71,7 +71,7 @@ public sealed interface TableCommand extends Command {
       List<SortColumn> sortOrder,
       Map<String, String> options) {}
 
-  /** CREATE TABLE with columns. */
+  /** A parsed {@code CREATE TABLE} statement with a column list. */
   record CreateTable(
       TableIdentifier table,
       boolean ifNotExists,
@@ -85,7 +85,9 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** CREATE TABLE with the columns and rows of a query. */
+  /**
+   * A parsed {@code CREATE TABLE … AS} statement, which takes its columns and rows from a query.
+   */
   record CreateTableAs(
       TableIdentifier table,
       boolean ifNotExists,
@@ -99,7 +101,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** DROP TABLE or DROP VIEW. */
+  /** A parsed {@code DROP TABLE} or {@code DROP VIEW} statement. */
   record DropRelation(TableIdentifier name, boolean view, boolean ifExists)
       implements TableCommand {
     @Override
@@ -108,7 +110,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** CREATE VIEW. */
+  /** A parsed {@code CREATE VIEW} statement. */
   record CreateView(
       TableIdentifier name,
       boolean ifNotExists,
@@ -122,7 +124,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** ALTER TABLE … ADD COLUMN. */
+  /** A parsed {@code ALTER TABLE … ADD COLUMN} statement. */
   record AddColumn(TableIdentifier table, ColumnDefinition column, boolean ifNotExists)
       implements TableCommand {
     @Override
@@ -131,7 +133,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** ALTER TABLE … DROP COLUMN. */
+  /** A parsed {@code ALTER TABLE … DROP COLUMN} statement. */
   record DropColumn(TableIdentifier table, String column, boolean ifExists)
       implements TableCommand {
     @Override
@@ -140,7 +142,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** ALTER TABLE … RENAME COLUMN … TO …. */
+  /** A parsed {@code ALTER TABLE … RENAME COLUMN … TO …} statement. */
   record RenameColumn(TableIdentifier table, String column, String newName)
       implements TableCommand {
     @Override
@@ -149,7 +151,10 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** ALTER TABLE … ALTER COLUMN … COMMENT; an empty comment goes. */
+  /**
+   * A parsed {@code ALTER TABLE … ALTER COLUMN … COMMENT} statement. An empty string removes the
+   * comment.
+   */
   record CommentColumn(TableIdentifier table, String column, String comment)
       implements TableCommand {
     @Override
@@ -159,9 +164,9 @@ public sealed interface TableCommand extends Command {
   }
 
   /**
-   * ALTER TABLE … SET (…).
+   * A parsed {@code ALTER TABLE … SET (…)} statement.
    *
-   * @param options as the WITH clause of CREATE TABLE has them, names in lower case; never empty
+   * @param options the same options as in CREATE TABLE … WITH, keyed by lowercase name; never empty
    */
   record SetOptions(TableIdentifier table, Map<String, String> options) implements TableCommand {
     @Override
@@ -170,7 +175,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** OPTIMIZE TABLE: large data files are made of small ones. */
+  /** A parsed {@code OPTIMIZE TABLE} statement, which compacts small data files into large ones. */
   record Optimize(TableIdentifier table) implements TableCommand {
     @Override
     public String kind() {
@@ -179,10 +184,10 @@ public sealed interface TableCommand extends Command {
   }
 
   /**
-   * VACUUM: deletes orphan files.
+   * A parsed {@code VACUUM} statement, which deletes orphan files.
    *
    * @param table null for the whole warehouse
-   * @param retention younger files are retained
+   * @param retention files younger than this are retained
    */
   record Vacuum(@Nullable TableIdentifier table, Duration retention, boolean dryRun)
       implements TableCommand {
@@ -192,7 +197,7 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** ALTER TABLE or VIEW … RENAME TO …. */
+  /** A parsed {@code ALTER TABLE … RENAME TO} or {@code ALTER VIEW … RENAME TO} statement. */
   record RenameRelation(TableIdentifier name, TableIdentifier newName, boolean view)
       implements TableCommand {
     @Override

@@ -17,7 +17,10 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over the tokens of one statement, with the errors of a parser. Not thread-safe. */
+/**
+ * A cursor over the tokens of one statement, which also creates positioned syntax errors. Not
+ * thread-safe.
+ */
 final class TokenReader {
   private static final int TOKENS_KEPT = 256;
 
@@ -53,14 +56,14 @@ final class TokenReader {
       at++;
     }
     if (at > TOKENS_KEPT) {
-      // A long VALUES list has millions of tokens; only the one behind is ever looked at again.
+      // A long VALUES list has millions of tokens, and only the previous token is ever read again.
       read.subList(0, at - 1).clear();
       at = 1;
     }
     return token;
   }
 
-  /** Consumes these key words when all of them follow. */
+  /** Consumes the keywords if they all come next, in order. */
   boolean accept(String... words) {
     for (int i = 0; i < words.length; i++) {
       if (!peek(i).isWord(words[i])) {
@@ -79,7 +82,7 @@ final class TokenReader {
     return true;
   }
 
-  /** Consumes one of the key words and says which, in upper case. */
+  /** Consumes one of the keywords and returns it in upper case. */
   String expectOneOf(String... words) {
     for (String word : words) {
       if (accept(word)) {
@@ -112,7 +115,10 @@ final class TokenReader {
     return token.value();
   }
 
-  /** {@code name}, {@code namespace.name} or more levels; without a namespace it is empty. */
+  /**
+   * Parses {@code name}, {@code namespace.name} or a deeper name. An unqualified name has an empty
+   * namespace.
+   */
   TableIdentifier tableName(String what) {
     List<String> levels = levels(what);
     return TableIdentifier.of(
@@ -124,7 +130,7 @@ final class TokenReader {
     return Namespace.of(levels("the name of a namespace").toArray(String[]::new));
   }
 
-  /** The levels of a name, outermost first. */
+  /** Parses a dotted name into its levels, outermost first. */
   List<String> levels(String what) {
     List<String> levels = new ArrayList<>();
     levels.add(name(what));
@@ -134,7 +140,7 @@ final class TokenReader {
     return levels;
   }
 
-  /** {@code (a, b, c)}. */
+  /** Parses {@code (a, b, c)}. */
   List<String> nameList(String what) {
     expect('(');
     List<String> names = new ArrayList<>();
@@ -183,10 +189,10 @@ final class TokenReader {
     return peek().kind() == Kind.END || peek().isSymbol(';');
   }
 
-  /** A trailing semicolon is fine; a second statement is not. */
+  /** Expects the end of the input. Allows trailing semicolons but not a second statement. */
   void expectEnd() {
     while (accept(';')) {
-      // More than one is harmless.
+      // Repeated semicolons are harmless.
     }
     Token token = peek();
     if (token.kind() == Kind.END) {
@@ -196,13 +202,13 @@ final class TokenReader {
       throw statement.syntaxError(
           token.start(),
           token.length(),
-          "there is a second statement behind the semicolon",
+          "found a second statement after the semicolon",
           "Send one statement at a time.");
     }
     throw unexpected("the end of the statement");
   }
 
-  /** The rest of the statement. */
+  /** Consumes the rest of the statement as a slice. */
   SqlSlice sliceToEnd(String what) {
     SqlSlice slice = sliceUntil(what, token -> false);
     expectEnd();
@@ -210,9 +216,10 @@ final class TokenReader {
   }
 
   /**
-   * The text up to a token outside all brackets that {@code stop} knows, or to the end.
+   * Consumes text up to the first token outside brackets that matches {@code stop}, or up to the
+   * end of the statement.
    *
-   * @param what is expected, for the error when there is nothing
+   * @param what describes the expected text, for the error if the slice is empty
    */
   SqlSlice sliceUntil(String what, Predicate<Token> stop) {
     Deque<Token> open = new ArrayDeque<>();
@@ -228,7 +235,7 @@ final class TokenReader {
         open.push(token);
       } else if (token.isSymbol(')') || token.isSymbol(']') || token.isSymbol('}')) {
         if (open.isEmpty()) {
-          throw error(token, "a bracket is closed that was never opened", null);
+          throw error(token, "unmatched closing bracket", null);
         }
         open.pop();
       } else if (token.kind() == Kind.PARAMETER) {
@@ -237,7 +244,7 @@ final class TokenReader {
       last = next();
     }
     if (!open.isEmpty()) {
-      throw error(open.pop(), "the bracket is not closed", null);
+      throw error(open.pop(), "unmatched opening bracket", null);
     }
     if (last == null) {
       throw unexpected(what);
@@ -246,7 +253,7 @@ final class TokenReader {
     return new SqlSlice(statement, first.start(), text, List.copyOf(parameters));
   }
 
-  // FROM in "a IS DISTINCT FROM b" starts no clause.
+  // FROM in "a IS DISTINCT FROM b" does not start a clause.
   private static boolean isDistinctFrom(Token token, @Nullable Token before) {
     return token.isWord("FROM") && before != null && before.isWord("DISTINCT");
   }
@@ -262,7 +269,7 @@ final class TokenReader {
       throw statement.syntaxError(
           token.start(),
           token.length(),
-          "a parameter is ? or $1, not " + token.value(),
+          "a parameter placeholder must be ? or $1, not " + token.value(),
           "Number the parameters: $1, $2.");
     }
     return new SqlSlice.Parameter(token.start() - sliceStart, token.length(), index);

@@ -7,19 +7,19 @@ import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a text of several statements at the semicolons between them. Stateless. */
+/** Splits a SQL script into statements at semicolons. Stateless. */
 public final class SqlScript {
 
   /**
    * One statement of a script.
    *
-   * @param sql without its semicolon and the comments before and behind it
-   * @param offset of its first UTF-16 unit in the script
+   * @param sql statement text without the semicolon and without leading or trailing comments
+   * @param offset start of the statement in the script, in UTF-16 units
    */
   public record Statement(String sql, int offset) {
     /**
-     * Whether it is USE CLUSTER or SET cluster. Uses only the lexer: the CLI's class path lacks the
-     * libraries of the parser.
+     * Returns whether the statement is USE CLUSTER or SET cluster. Uses only the lexer, because the
+     * CLI's class path lacks the parser's libraries.
      */
     public boolean selectsCluster() {
       SqlLexer lexer = new SqlLexer(sql);
@@ -31,9 +31,9 @@ public final class SqlScript {
   private SqlScript() {}
 
   /**
-   * The statements in order; none when there are only comments.
+   * Returns the script's statements in order; empty if the script has only comments.
    *
-   * @throws WeirException SYNTAX_ERROR when a text, a quoted name or a comment is not closed
+   * @throws WeirException SYNTAX_ERROR for an unterminated string, quoted identifier or comment
    */
   public static List<Statement> split(String script) {
     StatementText text = new StatementText(script);

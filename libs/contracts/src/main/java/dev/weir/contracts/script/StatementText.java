@@ -8,13 +8,14 @@ import dev.weir.sql.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement as it was sent, and the way from offsets in it to lines and columns. Immutable.
+ * The original text of a statement, with conversion between offsets and line/column positions.
+ * Immutable.
  *
- * @param sql the whole text
+ * @param sql the complete statement text
  */
 public record StatementText(String sql) {
 
-  /** Line and column of an offset. */
+  /** Returns the line and column of an offset. */
   public SourcePosition position(int offset, int length) {
     int line = 1;
     int lineStart = 0;
@@ -25,7 +26,7 @@ public record StatementText(String sql) {
     return new SourcePosition(line, offset - lineStart + 1, Math.max(1, length));
   }
 
-  /** The offset of a position in this text; the end of the text when it is behind it. */
+  /** Returns the offset of a position, clamped to the end of the text. */
   public int offset(SourcePosition position) {
     int lineStart = 0;
     for (int line = 1; line < position.line(); line++) {
@@ -38,7 +39,7 @@ public record StatementText(String sql) {
     return Math.min(sql.length(), lineStart + position.column() - 1);
   }
 
-  /** A SYNTAX_ERROR at that place. */
+  /** Creates a SYNTAX_ERROR at the given offset. */
   public WeirException syntaxError(int offset, int length, String message, @Nullable String hint) {
     return error(ErrorCode.SYNTAX_ERROR, offset, length, message, hint);
   }
@@ -62,7 +63,7 @@ public record StatementText(String sql) {
     }
   }
 
-  /** A failure at that place. */
+  /** Creates an error at the given offset. */
   public WeirException error(
       ErrorCode code, int offset, int length, String message, @Nullable String hint) {
     return new WeirException(code, message, hint, position(offset, length), null);
