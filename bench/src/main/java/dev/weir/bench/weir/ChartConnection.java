@@ -13,8 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * One kept-alive HTTP/1.1 connection that posts JSON, with next to no work of its own: on a small
- * machine the client must not eat what is measured. Not thread-safe.
+ * A minimal HTTP/1.1 keep-alive client that posts JSON. It uses almost no CPU, so that it does not
+ * distort measurements on a small machine. Not thread-safe.
  */
 public final class ChartConnection implements AutoCloseable {
   private final Socket socket;
@@ -37,9 +37,9 @@ public final class ChartConnection implements AutoCloseable {
   }
 
   /**
-   * Posts and reads the whole answer.
+   * Sends a POST request and returns the response body.
    *
-   * @throws IOException when the status is not 200
+   * @throws IOException if the status is not 200
    */
   public byte[] post(String path, String body) throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
@@ -51,12 +51,12 @@ public final class ChartConnection implements AutoCloseable {
     byte[] answer = readBody();
     if (!status.contains(" 200")) {
       throw new IOException(
-          path + " answered " + status + ": " + new String(answer, StandardCharsets.UTF_8));
+          path + " returned " + status + ": " + new String(answer, StandardCharsets.UTF_8));
     }
     return answer;
   }
 
-  /** Whether the last answer came from the result cache. */
+  /** Returns whether the last response came from the result cache. */
   public boolean cacheHit() {
     return cacheHit;
   }

@@ -16,9 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A way to an HTTP server that takes its time: each request arrives late, and answers come no
- * faster than a line of some bandwidth lets them, which all connections share. Counts both.
- * Thread-safe.
+ * A TCP proxy that simulates a remote HTTP server. It delays each request and throttles responses
+ * to a bandwidth shared by all connections, counting requests and response bytes. Thread-safe.
  */
 public final class FarNetwork implements AutoCloseable {
   private static final int PIECE_BYTES = 64 * 1024;
@@ -35,13 +34,15 @@ public final class FarNetwork implements AutoCloseable {
   private final AtomicLong requests = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
 
-  /** When the line has carried what was given to it; guarded by this. */
+  /** Time at which the simulated link will have transferred all queued bytes. Guarded by this. */
   private long freeNanos = System.nanoTime();
 
   /**
-   * @param target port of the server, on loopback
-   * @param latencyMillis of each request
-   * @param bytesPerSecond of all answers
+   * Starts the proxy.
+   *
+   * @param target the server's port on the loopback interface
+   * @param latencyMillis delay added to each request
+   * @param bytesPerSecond combined bandwidth of all responses
    */
   public FarNetwork(int target, int latencyMillis, long bytesPerSecond) throws IOException {
     this.target = target;
@@ -51,17 +52,17 @@ public final class FarNetwork implements AutoCloseable {
     Thread.ofPlatform().daemon().start(this::accept);
   }
 
-  /** URL of its near end. */
+  /** Returns the URL that clients connect to. */
   public String endpoint() {
     return "http://127.0.0.1:" + listener.getLocalPort();
   }
 
-  /** Reads that were asked for so far. */
+  /** Returns the number of GET requests so far. */
   public long requests() {
     return requests.get();
   }
 
-  /** Bytes of answers so far, with their headers. */
+  /** Returns the number of response bytes so far, including headers. */
   public long bytes() {
     return bytes.get();
   }
@@ -83,7 +84,9 @@ public final class FarNetwork implements AutoCloseable {
     }
   }
 
-  /** Each piece arrives so much later than it was sent, whatever is still on its way. */
+  /**
+   * Forwards request data, delaying each chunk by the latency regardless of other chunks in flight.
+   */
   private void carryRequests(Socket from, Socket to) {
     BlockingQueue<Piece> way = new ArrayBlockingQueue<>(PIECES_MAX);
     Thread.ofPlatform().daemon().start(() -> deliver(way, to));
@@ -97,7 +100,7 @@ public final class FarNetwork implements AutoCloseable {
         way.put(new Piece(Arrays.copyOf(buffer, count), System.nanoTime() + latencyNanos));
       }
     } catch (IOException | InterruptedException closed) {
-      // The other direction ends as well.
+      // The connection is closed, which also stops the opposite direction.
     } finally {
       boolean ignored = way.offer(new Piece(NOTHING, 0));
     }
@@ -111,7 +114,7 @@ public final class FarNetwork implements AutoCloseable {
         out.write(piece.bytes());
       }
     } catch (IOException | InterruptedException closed) {
-      // The other direction ends as well.
+      // The connection is closed, which also stops the opposite direction.
     }
   }
 
@@ -127,7 +130,7 @@ public final class FarNetwork implements AutoCloseable {
         out.write(buffer, 0, count);
       }
     } catch (IOException | InterruptedException closed) {
-      // The other direction ends as well.
+      // The connection is closed, which also stops the opposite direction.
     }
   }
 

@@ -13,7 +13,7 @@ import org.apache.arrow.flight.sql.FlightSqlClient;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
-/** The Flight SQL door, through Arrow's own client. Not thread-safe. */
+/** Queries Weir's Flight SQL endpoint with Arrow's client. Not thread-safe. */
 public final class FlightDoor implements AutoCloseable {
   private final FlightClient client;
   private final FlightSqlClient sql;
@@ -28,12 +28,12 @@ public final class FlightDoor implements AutoCloseable {
         };
   }
 
-  /** What is done with each batch of an answer; the batch is gone afterwards. */
+  /** Consumes result batches. A batch is valid only during the call. */
   public interface BatchReader {
     void read(VectorSchemaRoot batch);
   }
 
-  /** Runs a statement and reads its whole answer. */
+  /** Executes a query and passes every Arrow batch to {@code reader}. */
   public void execute(String statement, BatchReader reader) throws IOException {
     FlightInfo info = sql.execute(statement, options);
     for (FlightEndpoint endpoint : info.getEndpoints()) {
@@ -50,7 +50,7 @@ public final class FlightDoor implements AutoCloseable {
     }
   }
 
-  /** The whole answer as values. */
+  /** Executes a query and returns its complete result. */
   public Answer answer(String statement) throws IOException {
     Answer answer = new Answer();
     execute(statement, answer::add);

@@ -13,7 +13,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** The REST door, for what is not timed. Thread-safe. */
+/**
+ * A client of Weir's REST API for benchmark setup and other requests where client overhead does not
+ * matter. Thread-safe.
+ */
 public final class RestClient implements AutoCloseable {
   public static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> FINAL = Set.of("SUCCEEDED", "FAILED", "CANCELLED");
@@ -43,12 +46,12 @@ public final class RestClient implements AutoCloseable {
     return send("DELETE", path, "application/json", BodyPublishers.noBody());
   }
 
-  /** Runs a statement to its end and gives its status. */
+  /** Runs a statement to completion and returns its status. */
   public JsonNode run(String sql) throws IOException {
     return await(submit(sql));
   }
 
-  /** Runs a statement to its end and gives its first rows. */
+  /** Runs a query to completion and returns the first page of rows. */
   public JsonNode rows(String sql) throws IOException {
     String id = submit(sql);
     var unused = await(id);
@@ -60,7 +63,7 @@ public final class RestClient implements AutoCloseable {
     return post("/api/v1/queries", body.toString()).path("id").asText();
   }
 
-  /** A counter or gauge of the process without labels; 0 when it has none of that name. */
+  /** Returns the value of a counter or gauge without labels, or 0 if the metric does not exist. */
   public long metric(String name) throws IOException {
     for (String line : text("GET", "/metrics", "text/plain", BodyPublishers.noBody()).split("\n")) {
       if (line.startsWith(name + " ")) {
@@ -71,9 +74,9 @@ public final class RestClient implements AutoCloseable {
   }
 
   /**
-   * Sends a file into a table and waits until it is committed.
+   * Uploads a file into a table and waits for the commit.
    *
-   * @param options query parameters, as {@code format=parquet}
+   * @param options URL query parameters, such as {@code format=parquet}
    */
   public JsonNode upload(String table, Path file, String options) throws IOException {
     JsonNode query =
@@ -120,7 +123,7 @@ public final class RestClient implements AutoCloseable {
       HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() >= 400) {
         throw new IOException(
-            method + " " + path + " answered " + answer.statusCode() + ": " + answer.body());
+            method + " " + path + " returned HTTP " + answer.statusCode() + ": " + answer.body());
       }
       return answer.body();
     } catch (InterruptedException interrupted) {

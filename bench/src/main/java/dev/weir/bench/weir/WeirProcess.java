@@ -18,8 +18,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A Weir of its own on a data folder and free ports, started and stopped by the {@code weir}
- * command as a user would. Not thread-safe.
+ * A dedicated Weir process on free ports, started and stopped with the {@code weir} command as a
+ * user would. Not thread-safe.
  */
 public final class WeirProcess implements AutoCloseable {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -28,10 +28,13 @@ public final class WeirProcess implements AutoCloseable {
   private static final int CACHE_SECONDS_MAX = 300;
   private static final long POLL_MILLIS = 10;
 
-  /** How far above the HTTP port Flight SQL listens. */
+  /** Offset of the Flight SQL port from the HTTP port. */
   private static final int FLIGHT_PORT_DISTANCE = 10;
 
-  /** What runs was built before the bench started; nothing else is to use the processors. */
+  /**
+   * Disables the build and background AOT cache creation, which would compete with the benchmark
+   * for CPU.
+   */
   private static final Map<String, String> ENVIRONMENT =
       Map.of("WEIR_NO_BUILD", "1", "WEIR_AOT", "off");
 
@@ -50,11 +53,11 @@ public final class WeirProcess implements AutoCloseable {
   }
 
   /**
-   * Starts one and waits until it is ready and the resources are applied.
+   * Starts Weir and waits until it is ready and the resources are applied.
    *
-   * @param data data folder, new or of an earlier process
-   * @param apply YAML files or folders
-   * @param settings environment variables that Weir knows
+   * @param data a new or existing data directory
+   * @param apply YAML files or directories to apply
+   * @param settings environment variables that configure Weir
    */
   public static WeirProcess start(Path data, List<Path> apply, Map<String, String> settings)
       throws IOException {
@@ -68,7 +71,7 @@ public final class WeirProcess implements AutoCloseable {
       Tool.run(root(), UP_SECONDS_MAX, command, environment);
     } catch (IOException failure) {
       IOException explained = new IOException(failure.getMessage() + logEnd(data), failure);
-      // It may run although what it was to apply is not ready; nobody else would stop it.
+      // The server may be running even though a resource failed to become ready, so stop it.
       try {
         stop(data);
       } catch (IOException notRunning) {
@@ -80,10 +83,10 @@ public final class WeirProcess implements AutoCloseable {
   }
 
   /**
-   * Starts one again on the data of an earlier one and uses it as soon as it answers, before the
-   * command has said that it is ready.
+   * Restarts Weir on an existing data directory and sends requests as soon as it responds, before
+   * {@code weir up} reports readiness.
    *
-   * @param firstAnswer fails until it is answered
+   * @param firstAnswer request to retry until it succeeds
    */
   public static WeirProcess startAndAsk(Path data, FirstAnswer firstAnswer) throws IOException {
     int port = freePort();
@@ -100,7 +103,9 @@ public final class WeirProcess implements AutoCloseable {
           break;
         } catch (IOException notYet) {
           if (System.nanoTime() > end || (!up.isAlive() && up.exitValue() != 0)) {
-            throw new IOException("no answer: " + notYet.getMessage() + logEnd(data), notYet);
+            throw new IOException(
+                "Weir did not respond after the restart: " + notYet.getMessage() + logEnd(data),
+                notYet);
           }
           Thread.sleep(POLL_MILLIS);
         }
@@ -113,17 +118,17 @@ public final class WeirProcess implements AutoCloseable {
     return of(data);
   }
 
-  /** A request that is tried until it is answered. */
+  /** A request that is retried until the server responds. */
   public interface FirstAnswer {
-    /** Asks once; throws while there is no answer. */
+    /** Sends the request once. Throws if the server does not respond successfully. */
     void ask(int httpPort, String token) throws IOException;
   }
 
   /**
-   * Makes the JVM's start-up cache of this build, as any start of Weir by a person leaves it in the
-   * background, and waits for it.
+   * Creates this build's JVM startup cache and waits for it. A normal start creates the cache in
+   * the background.
    *
-   * @param data a folder for it alone
+   * @param data a data directory used only for this purpose
    */
   public static void makeStartUpCache(Path data) throws IOException {
     if (hasStartUpCache()) {
@@ -135,7 +140,7 @@ public final class WeirProcess implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(CACHE_SECONDS_MAX);
     while (!hasStartUpCache()) {
       if (System.nanoTime() > end) {
-        throw new IOException("the JVM's start-up cache was not made" + logEnd(data));
+        throw new IOException("timed out waiting for the JVM startup cache" + logEnd(data));
       }
       try {
         Thread.sleep(1_000);
@@ -186,12 +191,12 @@ public final class WeirProcess implements AutoCloseable {
     return "http://127.0.0.1:" + httpPort;
   }
 
-  /** Root of its object store. */
+  /** Returns the root directory of the object store. */
   public Path objects() {
     return data.resolve("objects");
   }
 
-  /** Resident memory in bytes; -1 where the operating system does not tell (it does on Linux). */
+  /** Returns the resident memory in bytes, or -1 on systems without {@code /proc}. */
   public long residentBytes() throws IOException {
     Path status = Path.of("/proc", Long.toString(pid), "status");
     if (!Files.exists(status)) {
@@ -204,7 +209,7 @@ public final class WeirProcess implements AutoCloseable {
         .orElse(-1);
   }
 
-  /** What its threads have used of the processors until now; 0 when nobody tells. */
+  /** Returns the CPU time used so far, or 0 if the operating system does not report it. */
   public double cpuSeconds() {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
@@ -212,7 +217,7 @@ public final class WeirProcess implements AutoCloseable {
         .orElse(0.0);
   }
 
-  /** Stops it and waits until it is gone; the data folder stays. */
+  /** Stops the process and waits for it to exit. The data directory is retained. */
   @Override
   public void close() throws IOException {
     stop(data);
@@ -223,11 +228,12 @@ public final class WeirProcess implements AutoCloseable {
     Tool.run(root(), DOWN_SECONDS_MAX, command, ENVIRONMENT);
   }
 
-  /** The root of the clone. */
+  /** Returns the repository root. */
   public static Path root() {
     String root = System.getProperty("weir.root");
     if (root == null) {
-      throw new IllegalStateException("weir.root is missing: start the bench with ./weir bench");
+      throw new IllegalStateException(
+          "system property weir.root is not set; run the benchmarks with ./weir bench");
     }
     return Path.of(root);
   }
@@ -236,7 +242,7 @@ public final class WeirProcess implements AutoCloseable {
     return root().resolve("weir").toString();
   }
 
-  /** A port for HTTP that is free together with the one of Flight SQL that goes with it. */
+  /** Finds a free HTTP port whose corresponding Flight SQL port is also free. */
   public static int freePort() throws IOException {
     for (int attempt = 0; attempt < 100; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
@@ -244,7 +250,7 @@ public final class WeirProcess implements AutoCloseable {
         return port;
       }
     }
-    throw new IOException("no two free ports found");
+    throw new IOException("could not find free ports for HTTP and Flight SQL");
   }
 
   private static boolean isFree(int port) {
@@ -262,6 +268,6 @@ public final class WeirProcess implements AutoCloseable {
     }
     List<String> lines = Files.readAllLines(log);
     List<String> end = lines.subList(Math.max(0, lines.size() - 40), lines.size());
-    return "\nThe end of its log:\n" + String.join("\n", end);
+    return "\nLast lines of the Weir log:\n" + String.join("\n", end);
   }
 }

@@ -1,4 +1,4 @@
-/** Weir as its users see it: its command, its doors. */
+/** Drives Weir through its public interfaces: the CLI, REST and Flight SQL. */
 @NullMarked
 package dev.weir.bench.weir;
 

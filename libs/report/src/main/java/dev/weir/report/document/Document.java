@@ -3,12 +3,12 @@ package dev.weir.report.document;
 import java.util.List;
 
 /**
- * A report as a file.
+ * A generated report file.
  *
- * @param name with its ending
- * @param type for mails and browsers, {@code application/pdf}
- * @param bytes what is in it
- * @param notices sentences on the data that the file omits, for the message that carries it
+ * @param name file name, including the extension
+ * @param type media type, such as {@code application/pdf}
+ * @param bytes file content
+ * @param notices sentences that describe data omitted from the file, for the accompanying message
  */
-@SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record Document(String name, String type, byte[] bytes, List<String> notices) {}

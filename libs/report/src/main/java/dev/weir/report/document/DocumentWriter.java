@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes reports as files. Thread-safe. */
+/** Writes report results as CSV, Excel, PNG, PDF or HTML files. Thread-safe. */
 public final class DocumentWriter {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int NAME_MAX = 80;
@@ -23,7 +23,7 @@ public final class DocumentWriter {
   private final Pictures pictures = new Pictures();
   private final RowFiles rowFiles = new RowFiles();
 
-  /** The report as a file that is named after its title. */
+  /** Writes the report to a file named after its title. */
   public Document write(ReportRows report, ReportFormat format) {
     return switch (format) {
       case CSV -> rowFiles.csv(report, name(report, "csv"));
@@ -53,7 +53,7 @@ public final class DocumentWriter {
     return new Document(name(report, ending), type, bytes, notices);
   }
 
-  /** The upper part of a dashboard as a small PNG without a heading. */
+  /** Renders the top of a dashboard as a small PNG without a title. */
   public byte[] thumbnail(ReportRows dashboard) {
     ReportRows plain =
         new ReportRows(
@@ -77,7 +77,7 @@ public final class DocumentWriter {
         + "</html>";
   }
 
-  /** See {@code Drawing} in {@code web/ui/src/features/pictures/pages.ts}. */
+  /** Builds the chart script's JSON input, which is declared in the web UI's {@code pages.ts}. */
   private static String drawing(ReportRows report, boolean paged) {
     ObjectNode drawing = JSON.createObjectNode();
     drawing.put("title", report.title());

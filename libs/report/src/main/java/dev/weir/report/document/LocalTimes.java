@@ -14,7 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts TIMESTAMPTZ columns to local time for the chart script, which knows only UTC. */
+/** Converts TIMESTAMPTZ columns to local time for the chart script, which supports only UTC. */
 final class LocalTimes {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String ZONED = "TIMESTAMP WITH TIME ZONE";
@@ -30,7 +30,7 @@ final class LocalTimes {
     try {
       rows = JSON.readTree(chart.rows());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("rows are not JSON", e);
+      throw new IllegalStateException("chart rows are not valid JSON", e);
     }
     List<ResultColumn> columns = new ArrayList<>(chart.columns());
     for (int i = 0; i < columns.size(); i++) {
@@ -40,7 +40,7 @@ final class LocalTimes {
       }
       columns.set(i, new ResultColumn(column.name(), "TIMESTAMP", column.nullable()));
       for (JsonNode row : rows) {
-        // NULL and infinity stay.
+        // Leave NULL and infinity unchanged.
         if (row.get(i).asText().endsWith("Z")) {
           Instant instant = Instant.parse(row.get(i).asText());
           ((ArrayNode) row)

@@ -23,20 +23,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Writes the results behind a report as a CSV or Excel file, as exports do. Thread-safe. */
+/**
+ * Writes a report's query results as a CSV or Excel file, using the same writer as exports.
+ * Thread-safe.
+ */
 final class RowFiles {
-  /** A document is held in memory until it is sent. */
+  /** Limits the file size because a document is held in memory until it is sent. */
   private static final long FILE_BYTES_MAX = 128_000_000;
 
-  /** Files that are written at a time; each has an SQL engine of its own. */
+  /** Maximum number of files written concurrently. Each writer has its own DuckDB instance. */
   private static final int WRITERS_MAX = 2;
 
-  /** Platform threads: native code would pin the carrier of a request's virtual thread. */
+  /**
+   * Uses platform threads because native code would pin the carrier of a request's virtual thread.
+   */
   private final ExecutorService writers =
       Executors.newFixedThreadPool(
           WRITERS_MAX, Thread.ofPlatform().daemon().name("row-files").factory());
 
-  /** The only chart of the report as CSV. */
+  /** Writes the report's only chart as CSV. */
   Document csv(ReportRows report, String name) {
     ChartRows chart = report.charts().values().iterator().next();
     return run(
@@ -48,7 +53,7 @@ final class RowFiles {
         });
   }
 
-  /** A workbook with a sheet for each chart that has not failed. */
+  /** Writes a workbook with one sheet per successful chart. */
   Document excel(ReportRows report, String name) {
     Map<String, RowSource> sheets = new LinkedHashMap<>();
     report
@@ -61,7 +66,7 @@ final class RowFiles {
             });
     List<String> notices = new ArrayList<>(omissions(report));
     if (report.charts().isEmpty()) {
-      notices.add("There is no chart or query with rows.");
+      notices.add("The report has no chart or query that returns rows.");
     }
     return run(
         () -> {
@@ -73,7 +78,7 @@ final class RowFiles {
         });
   }
 
-  /** Failed charts, and results that end at a row limit which the caller has asked for. */
+  /** Returns notices for failed charts and for results truncated at a requested row limit. */
   private static List<String> omissions(ReportRows report) {
     List<String> notices = new ArrayList<>(report.failureNotices());
     report
@@ -89,7 +94,8 @@ final class RowFiles {
   }
 
   private static QueryHandle result(ChartRows chart) {
-    return Objects.requireNonNull(chart.result(), "the rows were read for rendering");
+    return Objects.requireNonNull(
+        chart.result(), "chart has no stored result because it was read for rendering");
   }
 
   private static byte[] read(ResultFile file) throws IOException {
@@ -115,7 +121,7 @@ final class RowFiles {
       if (e.getCause() instanceof WeirException known) {
         throw known;
       }
-      throw new IllegalStateException("writing a file of rows has failed", e.getCause());
+      throw new IllegalStateException("failed to write the CSV or Excel file", e.getCause());
     } catch (InterruptedException e) {
       writing.cancel(true);
       Thread.currentThread().interrupt();

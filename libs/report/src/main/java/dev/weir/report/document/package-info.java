@@ -1,4 +1,4 @@
-/** Reports as files. */
+/** Generates report files from query results. */
 @NullMarked
 package dev.weir.report.document;
 

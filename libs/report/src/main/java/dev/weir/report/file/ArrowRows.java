@@ -27,11 +27,11 @@ import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a result into a private SQL engine with little memory, so that writing a file takes none
- * from queries and memory does not grow with the rows.
+ * Streams a result into a private DuckDB instance with a small memory limit. Writing a file
+ * therefore takes no memory from queries, and memory use is independent of the row count.
  */
 final class ArrowRows {
-  /** The name under which a {@link Scan} finds the rows. They can be read once. */
+  /** Name of the table that exposes the rows to a {@link Scan}. It can be scanned only once. */
   static final String TABLE = "weir_rows";
 
   private static final String MEMORY = "256MB";
@@ -45,9 +45,11 @@ final class ArrowRows {
   }
 
   /**
-   * @param zone of the engine's session
-   * @param spill folder for data that does not fit into memory
-   * @throws WeirException the failure of the source, such as an expired result
+   * Streams {@code source} into a new DuckDB instance and runs {@code scan} on it.
+   *
+   * @param zone session time zone
+   * @param spill directory for data that does not fit in memory
+   * @throws WeirException if the source fails, for example because the result has expired
    */
   static void scan(RowSource source, ZoneId zone, Path spill, Scan scan) throws IOException {
     Pipe pipe = Pipe.open();
@@ -65,13 +67,13 @@ final class ArrowRows {
       engine.registerArrowStream(TABLE, stream);
       scan.run(statement, columns);
     } catch (SQLException | IOException e) {
-      // The pipe is closed by now, so the sender ends.
+      // The pipe is already closed, so the sender thread will exit.
       if (await(sending) instanceof WeirException failure) {
         throw failure;
       }
       throw new IOException(e.getMessage(), e);
     }
-    // A stream that breaks off looks like the end of the result to its reader.
+    // The reader cannot distinguish an aborted stream from a complete one, so check the sender.
     switch (await(sending)) {
       case null -> {}
       case WeirException failure -> throw failure;
@@ -102,7 +104,7 @@ final class ArrowRows {
   private static DuckDBConnection start(Path spill) throws SQLException {
     Properties settings = new Properties();
     settings.setProperty("memory_limit", MEMORY);
-    // One thread keeps the rows in their order without holding many of them.
+    // A single thread preserves row order without buffering many rows.
     settings.setProperty("threads", "1");
     settings.setProperty("temp_directory", spill.toString());
     settings.setProperty("autoinstall_known_extensions", "false");

@@ -4,18 +4,19 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /**
- * How exports and reports differ in their files.
+ * File format options that differ between exports and reports.
  *
- * @param zone in which TIMESTAMPTZ values are written
- * @param excelCsv a CSV file has a byte order mark and CRLF line ends; Excel needs the mark to read
- *     UTF-8, while many programs take it for a part of the first column name
- * @param shortenCells a text that exceeds an Excel cell is shortened and marked instead of refused
+ * @param zone time zone in which TIMESTAMPTZ values are written
+ * @param excelCsv whether CSV files have a byte order mark and CRLF line endings. Excel needs the
+ *     mark to detect UTF-8, but many tools treat it as part of the first column name
+ * @param shortenCells whether a string too long for an Excel cell is truncated and marked instead
+ *     of rejected
  */
 public record FileOptions(ZoneId zone, boolean excelCsv, boolean shortenCells) {
-  /** For exports, which programs read too. */
+  /** Options for exports, which must be machine-readable. */
   public static final FileOptions EXPORT = new FileOptions(ZoneOffset.UTC, false, false);
 
-  /** For reports and chart downloads. */
+  /** Returns the options for reports and chart downloads. */
   public static FileOptions report(ZoneId zone) {
     return new FileOptions(zone, true, true);
   }

@@ -21,14 +21,15 @@ import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 
 /**
- * A temporary file with all rows of a result: the only CSV, Excel and Parquet writer of the server.
- * One {@code write} method is called once; closing deletes the file. Not thread-safe.
+ * A temporary file that holds a complete query result. All CSV, Excel and Parquet downloads and
+ * reports are written through this class. Call exactly one {@code write} method; closing deletes
+ * the file. Not thread-safe.
  */
 public final class ResultFile implements AutoCloseable {
-  /** Text that a spreadsheet evaluates when it opens a CSV file. */
+  /** Matches values that a spreadsheet would evaluate as a formula when opening a CSV file. */
   private static final String FORMULA = "(?s)[=+@\\t\\r].*|-.+";
 
-  /** It starts like a formula, but is read as the number that it is. */
+  /** Matches negative numbers, which start like a formula but need no escaping. */
   private static final String NEGATIVE_NUMBER = "-(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?";
 
   private static final Pattern FORMULA_NAME = Pattern.compile(FORMULA);
@@ -44,12 +45,12 @@ public final class ResultFile implements AutoCloseable {
     this.options = options;
   }
 
-  /** Creates the temporary folder. */
+  /** Creates an empty result file in a new temporary directory. */
   public static ResultFile create(FileOptions options) throws IOException {
     return new ResultFile(Files.createTempDirectory("weir-export"), options);
   }
 
-  /** The written file, which the caller may move away. */
+  /** Returns the path of the written file. The caller may move the file. */
   public Path path() {
     return path;
   }
@@ -68,7 +69,7 @@ public final class ResultFile implements AutoCloseable {
     }
   }
 
-  /** Writes Parquet. */
+  /** Writes the rows as zstd-compressed Parquet. */
   public void writeParquet(RowSource rows) throws IOException {
     copy(
         rows,
@@ -78,12 +79,13 @@ public final class ResultFile implements AutoCloseable {
   }
 
   /**
-   * Writes a workbook with a sheet for each result.
+   * Writes a workbook with one sheet per result.
    *
-   * @param results by sheet name, in order
-   * @param notes for the reader; they go into a last sheet, followed by the writer's own
-   * @return the writer's own notes: shortened cells and sheet names, continued sheets
-   * @throws WeirException VALUE_ERROR for a text that exceeds a cell and may not be shortened
+   * @param results results by sheet name, in sheet order
+   * @param notes notes for a final sheet, followed there by the writer's own notes
+   * @return the writer's own notes about truncated cells, shortened sheet names and continuation
+   *     sheets
+   * @throws WeirException VALUE_ERROR if a string exceeds the cell limit and truncation is disabled
    */
   public List<String> writeWorkbook(Map<String, RowSource> results, List<String> notes)
       throws IOException {
@@ -129,7 +131,7 @@ public final class ResultFile implements AutoCloseable {
         throw new WeirException(
             ErrorCode.DISK_FULL,
             "Writing the file failed: the disk is full.",
-            "Free space in the server's temporary folder, or select fewer rows.",
+            "Free up space in the server's temporary directory, or select fewer rows.",
             e);
       }
       throw e;
@@ -164,7 +166,10 @@ public final class ResultFile implements AutoCloseable {
         .formatted(text(place), FORMULA, NEGATIVE_NUMBER);
   }
 
-  /** The cast of a TIMESTAMPTZ gives the local time in the session's zone. */
+  /**
+   * Returns the expression for an Excel cell. Casting a TIMESTAMPTZ yields local time in the
+   * session time zone.
+   */
   private static String cellValue(Field column, String place) {
     if (column.getType() instanceof ArrowType.Timestamp) {
       return "CAST(" + place + " AS TIMESTAMP)";
@@ -172,7 +177,7 @@ public final class ResultFile implements AutoCloseable {
     return isScalar(column) ? place : text(place);
   }
 
-  /** Whether spreadsheets have a type for the column other than text. */
+  /** Returns whether spreadsheets have a native type other than text for the column. */
   private static boolean isScalar(Field column) {
     return column.getDictionary() == null
         && switch (column.getType().getTypeID()) {

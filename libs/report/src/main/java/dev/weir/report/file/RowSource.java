@@ -3,7 +3,7 @@ package dev.weir.report.file;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** The rows of a result, usually {@code QueryHandle::writeArrow}. */
+/** Supplies the rows of a query result, usually as {@code QueryHandle::writeArrow}. */
 @FunctionalInterface
 public interface RowSource {
 

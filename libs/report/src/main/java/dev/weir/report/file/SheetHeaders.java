@@ -15,9 +15,9 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Corrects the first elements of each sheet, which fastexcel offers no setting for. It declares the
- * range {@code A1} whatever the sheet holds, so that streaming readers such as openpyxl return one
- * cell; and it lets Excel strip the spaces around inline strings.
+ * Patches the opening XML elements of each sheet, which fastexcel cannot configure. It always
+ * declares the dimension {@code A1}, so streaming readers such as openpyxl return a single cell. It
+ * also omits {@code xml:space}, so Excel strips whitespace around inline strings.
  */
 final class SheetHeaders {
   private static final Pattern SHEET = Pattern.compile("xl/worksheets/sheet(\\d+)\\.xml");
@@ -26,7 +26,7 @@ final class SheetHeaders {
   private SheetHeaders() {}
 
   /**
-   * Copies a workbook.
+   * Copies a workbook, patching each sheet.
    *
    * @param ranges the used range of each sheet, in order, such as {@code A1:C20}
    */
@@ -48,7 +48,10 @@ final class SheetHeaders {
     }
   }
 
-  /** Latin-1 maps bytes one to one, also when they end inside a UTF-8 sequence. */
+  /**
+   * Patches the header as Latin-1, which preserves every byte even if the buffer ends inside a
+   * UTF-8 sequence.
+   */
   private static byte[] header(byte[] original, String range) {
     return new String(original, StandardCharsets.ISO_8859_1)
         .replace("<dimension ref=\"A1\"/>", "<dimension ref=\"" + range + "\"/>")

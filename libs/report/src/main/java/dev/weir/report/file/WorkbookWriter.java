@@ -27,17 +27,17 @@ import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes results as an Excel workbook: a sheet with a header for each, and further sheets when one
- * is full. Values that Excel would change (numbers of more than 15 digits, dates before 1900) are
- * written as text. Not thread-safe.
+ * Writes results as an Excel workbook with one sheet per result, continuing on additional sheets at
+ * the row limit. Values that Excel would alter (numbers with more than 15 digits, dates before
+ * 1900) are written as text. Not thread-safe.
  */
 final class WorkbookWriter implements AutoCloseable {
-  /** Rows of a sheet, by Excel's specification. */
+  /** Excel's limit on rows per sheet. */
   static final int ROWS_MAX = 1_048_576;
 
   private static final int CELL_CHARS_MAX = 32_767;
 
-  /** Leaves room in the cell for the remark on the rest. */
+  /** Length to which long strings are truncated, leaving room for the truncation marker. */
   private static final int SHORTENED_CHARS = 32_700;
 
   private static final int NAME_CHARS_MAX = 31;
@@ -47,12 +47,15 @@ final class WorkbookWriter implements AutoCloseable {
   private static final int FLUSHED_ROWS = 1_000;
   private static final String TIMESTAMP = "yyyy-mm-dd hh:mm:ss";
 
-  /** Excel takes 1900 for a leap year; from here on its days are right. */
+  /** First date that Excel represents correctly, because it treats 1900 as a leap year. */
   private static final LocalDate FIRST_DAY = LocalDate.of(1900, 3, 1);
 
   private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
 
-  /** Characters that XML cannot hold, and text that looks like their escape, {@code _x0001_}. */
+  /**
+   * Matches characters that XML cannot represent, and text that resembles their escape, {@code
+   * _x0001_}.
+   */
   private static final Pattern ESCAPED =
       Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]|_(?=x\\p{XDigit}{4}_)");
 
@@ -67,8 +70,10 @@ final class WorkbookWriter implements AutoCloseable {
   private long shortenedCells;
 
   /**
-   * @param draft a file for the workbook until it is finished
-   * @param rowsMax of a sheet, its header included
+   * Creates a writer.
+   *
+   * @param draft temporary file that holds the workbook until it is finished
+   * @param rowsMax maximum rows per sheet, including the header
    */
   WorkbookWriter(Path draft, FileOptions options, int rowsMax) throws IOException {
     this.draft = draft;
@@ -111,7 +116,8 @@ final class WorkbookWriter implements AutoCloseable {
     }
     if (shortenedCells > 0) {
       note(
-          "%s: only the first %,d characters of %,d %s fit into Excel. Use CSV for the whole text.",
+          "%s: truncated to the first %,d characters in %,d %s to fit Excel's cell "
+              + "limit. Use CSV for the full text.",
           name, SHORTENED_CHARS, shortenedCells, shortenedCells == 1 ? "cell" : "cells");
     }
   }
@@ -141,7 +147,7 @@ final class WorkbookWriter implements AutoCloseable {
   private Worksheet begin(String name, List<Field> columns) {
     String shown = sheetName(name);
     if (!shown.equals(name)) {
-      note("The sheet \"%s\" has the rows of %s.", shown, name);
+      note("The sheet \"%s\" contains the rows of %s.", shown, name);
     }
     Worksheet sheet = book.newWorksheet(shown);
     sheet.freezePane(0, 1);
@@ -162,7 +168,10 @@ final class WorkbookWriter implements AutoCloseable {
     sheet.finish();
   }
 
-  /** A unique name within Excel's limit. It keeps its end, where similar names usually differ. */
+  /**
+   * Returns a unique sheet name within Excel's length limit. Shortening preserves the suffix, where
+   * similar names usually differ.
+   */
   private String sheetName(String wanted) {
     for (int number = 1; ; number++) {
       String name = number == 1 ? wanted : wanted + " (" + number + ")";
@@ -179,7 +188,8 @@ final class WorkbookWriter implements AutoCloseable {
   }
 
   /**
-   * Excel has no time zones, so the cell's format names it. The library does not escape formats.
+   * Returns the cell format, which includes the zone name because Excel has no time zones.
+   * fastexcel does not XML-escape formats.
    */
   private String timestampFormat(Field column) {
     return isZoned(column) ? TIMESTAMP + " &quot;" + zoneName() + "&quot;" : TIMESTAMP;
@@ -216,7 +226,7 @@ final class WorkbookWriter implements AutoCloseable {
         sheet.value(row, column, time);
         sheet.style(row, column).format(timestampFormat).set();
       }
-      // Never a formula, whatever it begins with.
+      // An inline string is never evaluated as a formula.
       default -> sheet.inlineString(row, column, escaped(fit(value.toString(), row)));
     }
   }
@@ -242,9 +252,9 @@ final class WorkbookWriter implements AutoCloseable {
     if (!options.shortenCells()) {
       throw new WeirException(
           ErrorCode.VALUE_ERROR,
-          "A text in row %,d has %,d characters, and a cell of Excel holds %,d."
+          "A string in row %,d has %,d characters, but an Excel cell is limited to %,d."
               .formatted(row, text.length(), CELL_CHARS_MAX),
-          "Export to CSV or Parquet, or leave the column out.");
+          "Export to CSV or Parquet, or omit the column.");
     }
     shortenedCells++;
     return shorten(text);
@@ -256,14 +266,16 @@ final class WorkbookWriter implements AutoCloseable {
         + String.format(Locale.ROOT, "… (first %,d of %,d characters)", end, text.length());
   }
 
-  /** The library would drop control characters; ECMA-376 (ST_Xstring) has an escape for them. */
+  /**
+   * Escapes control characters as specified by ECMA-376 (ST_Xstring). fastexcel would drop them.
+   */
   private static String escaped(String text) {
     return ESCAPED
         .matcher(text)
         .replaceAll(found -> "_x%04X_".formatted((int) found.group().charAt(0)));
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
+  @SuppressWarnings("AnnotateFormatMethod") // Error Prone's @FormatMethod is not on the class path.
   private void note(String format, Object... values) {
     notes.add(String.format(Locale.ROOT, format, values));
   }

@@ -4,15 +4,18 @@ import java.util.regex.Pattern;
 
 /** Visible substitutes for characters that cannot be rendered. Pure functions. */
 final class Characters {
-  /** Control characters but white space, and all else that XML 1.0 does not allow. */
+  /**
+   * Matches control characters other than whitespace, and all other characters that XML 1.0
+   * forbids.
+   */
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF&&[^\\t\\n\\r]]");
 
   private Characters() {}
 
   /**
-   * The text with the code of each control character in its place. Half of a surrogate pair, which
-   * is left where a label was shortened, is removed.
+   * Replaces each control character with its code. Removes unpaired surrogates, which result from
+   * truncating a label.
    */
   static String printable(String text) {
     return UNPRINTABLE
@@ -24,7 +27,7 @@ final class Characters {
             });
   }
 
-  /** {@code [U+0007]}. */
+  /** Formats a code point as, for example, {@code [U+0007]}. */
   static String code(int codePoint) {
     return "[U+%04X]".formatted(codePoint);
   }

@@ -20,14 +20,17 @@ import kotlinx.coroutines.Dispatchers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chart code of the web app in this process, run by QuickJS. It sees the JSON that it is given
- * and the widths of texts, and nothing else: no files, no network, no classes. For one thread, that
- * which has loaded it.
+ * Runs the web UI's chart code in an embedded QuickJS engine. The script can access only its JSON
+ * input and text measurements, not files, the network or Java classes. Confined to the thread that
+ * loaded it.
  */
 final class ChartScript {
   private static final String SCRIPT = "pictures.js";
 
-  /** Of charts as they are; one that needs more is in a loop. */
+  /**
+   * Enough for any realistic chart. A script that exceeds this is assumed to be in an infinite
+   * loop.
+   */
   private static final long MEMORY_BYTES_MAX = 512L << 20;
 
   /**
@@ -58,9 +61,9 @@ final class ChartScript {
   }
 
   /**
-   * Reads the script.
+   * Loads the chart script into a new engine.
    *
-   * @throws QuickJsException the script is broken
+   * @throws QuickJsException if the script fails to evaluate
    */
   static ChartScript load(Fonts fonts) throws QuickJsException {
     QuickJs engine = QuickJs.Companion.create(Dispatchers.getUnconfined());
@@ -78,7 +81,7 @@ final class ChartScript {
     return script;
   }
 
-  /** Pages as JSON, for a drawing as JSON. */
+  /** Renders the JSON input and returns the pages as JSON. */
   String pages(String drawing) {
     try {
       return evaluate("weirAscii(weirPages(" + JSON.writeValueAsString(drawing) + "))");
@@ -102,7 +105,7 @@ final class ChartScript {
               EmptyCoroutineContext.INSTANCE, (scope, rest) -> start(code, rest));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("the drawing was interrupted", e);
+      throw new IllegalStateException("chart rendering was interrupted", e);
     }
   }
 

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The fonts of pictures. They come with Weir, so that a picture looks the same on every machine,
- * also on one that has no fonts, as a container. Thread-safe.
+ * The fonts used to render charts. They are bundled so that output is identical on every machine,
+ * including containers without fonts. Thread-safe.
  */
 final class Fonts {
   private static final String REGULAR = "Inter_400Regular.ttf";
@@ -33,8 +33,9 @@ final class Fonts {
   private static final FontRenderContext EXACT = new FontRenderContext(null, true, true);
 
   /**
-   * For characters that Inter lacks, in order of preference; {@code web/ui/build.sh} copies them.
-   * Noto Sans SC also has kana and the Han characters of Japanese and Traditional Chinese.
+   * Fallback fonts for characters that Inter lacks, in order of preference. {@code web/ui/build.sh}
+   * copies them. Noto Sans SC also covers kana and the Han characters of Japanese and Traditional
+   * Chinese.
    */
   private static final List<String> FALLBACKS =
       List.of(
@@ -55,11 +56,11 @@ final class Fonts {
 
   private static final Pattern GRAPHEME = Pattern.compile("\\X");
 
-  /** They choose between forms of a character, and the fonts have only one. */
+  /** Variation selectors are removed because the fonts have only one form of each character. */
   private static final Pattern VARIATION_SELECTORS =
       Pattern.compile("[\\uFE00-\\uFE0F\\x{E0100}-\\x{E01EF}]");
 
-  /** Loaded on first use: most reports need none, and the largest has 10 MB. */
+  /** Fallback fonts, loaded on first use: most reports need none, and the largest is 10 MB. */
   private final Map<String, Font> fallbacks = new ConcurrentHashMap<>();
 
   private final Font regular;
@@ -70,7 +71,7 @@ final class Fonts {
     this.semiBold = semiBold;
   }
 
-  /** Makes the fonts known to Java's graphics. */
+  /** Loads the fonts and registers them with AWT. */
   static Fonts load() {
     System.setProperty("java.awt.headless", "true");
     if (System.getProperty(CONFIGURATION) == null) {
@@ -84,7 +85,7 @@ final class Fonts {
     return new Fonts(regular, semiBold);
   }
 
-  /** The width of a text in pixels. */
+  /** Returns the width of the text in pixels. */
   double width(String text, double size, boolean bold) {
     if (!isSimple(text)) {
       return layout(text, size, bold).getAdvance();
@@ -95,7 +96,7 @@ final class Fonts {
         .getWidth();
   }
 
-  /** Whether Inter renders the text character by character, from left to right. */
+  /** Returns whether Inter can render the text without shaping or right-to-left layout. */
   boolean isSimple(String text) {
     return regular.canDisplayUpTo(text) < 0
         && !Font.textRequiresLayout(text.toCharArray(), 0, text.length());
@@ -104,8 +105,8 @@ final class Fonts {
   private record Run(String text, Font font) {}
 
   /**
-   * Shapes a text with fallback fonts and the bidirectional algorithm. A character that no font has
-   * is shown as its code.
+   * Shapes text with fallback fonts and the bidirectional algorithm. A character missing from every
+   * font is shown as its code.
    */
   TextLayout layout(String text, double size, boolean bold) {
     List<Run> runs = new ArrayList<>();
@@ -117,7 +118,7 @@ final class Fonts {
               font -> runs.add(new Run(grapheme, font)),
               () -> grapheme.codePoints().forEach(codePoint -> runs.add(run(codePoint))));
     }
-    // A layout cannot be empty.
+    // TextLayout rejects empty text.
     runs.add(new Run(ZERO_WIDTH, regular));
     AttributedString styled =
         new AttributedString(runs.stream().map(Run::text).collect(Collectors.joining()));
@@ -142,7 +143,7 @@ final class Fonts {
         .orElseGet(() -> new Run(substitute, regular));
   }
 
-  /** The first font that has all characters of the text. */
+  /** Finds the first font that covers all characters of the text. */
   private Optional<Font> find(String text) {
     if (regular.canDisplayUpTo(text) < 0) {
       return Optional.of(regular);
@@ -156,14 +157,14 @@ final class Fonts {
     return Optional.empty();
   }
 
-  /** The font of usual texts, as a file. */
+  /** Opens the TrueType file of the regular font. */
   static InputStream file() {
     return resource(REGULAR);
   }
 
   static InputStream resource(String name) {
     return Objects.requireNonNull(
-        Fonts.class.getResourceAsStream(name), () -> name + " was not built");
+        Fonts.class.getResourceAsStream(name), () -> name + " is missing from the build");
   }
 
   private static Font font(String name) {
@@ -177,8 +178,8 @@ final class Fonts {
   }
 
   /**
-   * Java's graphics do not start on a machine without fonts unless a file says which font stands
-   * for its logical ones.
+   * Writes a font configuration that maps Java's logical fonts to Inter. Without it, AWT fails to
+   * initialize on a machine that has no fonts.
    */
   private static Path configuration() {
     try {

@@ -24,12 +24,13 @@ import org.apache.pdfbox.pdmodel.font.PDType3Font;
 import org.apache.pdfbox.util.Matrix;
 
 /**
- * Writes the searchable text of one PDF. Text beyond Inter uses Type 3 fonts with empty glyphs,
- * which map any character back to itself. An embedded CJK font would not: it shares glyphs between
- * Han characters and radicals, and PDFBox maps those to the radicals. Not thread-safe.
+ * Writes the searchable text layer of a PDF. Characters that Inter cannot render use Type 3 fonts
+ * with empty glyphs, so that text extraction returns the original character. An embedded CJK font
+ * would not: it shares glyphs between Han characters and radicals, and PDFBox maps those to the
+ * radicals. Not thread-safe.
  */
 final class InvisibleText {
-  /** A Type 3 font has one-byte codes, and a block of its Unicode map at most 100 entries. */
+  /** A Type 3 font has one-byte codes, and a block of its Unicode map holds at most 100 entries. */
   private static final int FONT_CHARACTERS_MAX = 100;
 
   private static final int UNITS_PER_EM = 1_000;
@@ -50,7 +51,8 @@ final class InvisibleText {
 
   /** Writes a line at the current text position. */
   void show(PDPageContentStream content, String line, float size) throws IOException {
-    // Java displays white space and format characters in every font; PDFBox refuses those it lacks.
+    // Java renders whitespace and format characters in any font, but PDFBox rejects those that the
+    // font lacks.
     String text = line.replaceAll("[\\s\\p{Zl}\\p{Zp}]", " ").replaceAll("\\p{Cf}", "");
     if (fonts.isSimple(text)) {
       content.setFont(inter, size);
@@ -76,7 +78,7 @@ final class InvisibleText {
     return font;
   }
 
-  /** Readers of PDF expect characters in the order in which they appear from left to right. */
+  /** Reorders text into left-to-right visual order, which PDF readers expect. */
   private static String visualOrder(String text) {
     Bidi bidi = new Bidi(text, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT);
     byte[] levels = new byte[bidi.getRunCount()];
@@ -91,14 +93,17 @@ final class InvisibleText {
     return String.join("", runs);
   }
 
-  /** Completes the fonts; called after the last line and before the document is saved. */
+  /**
+   * Completes the font dictionaries. Must be called after the last line and before the document is
+   * saved.
+   */
   void finish() throws IOException {
     for (EmptyFont font : emptyFonts) {
       describe(font.getCOSObject(), font.characters);
     }
   }
 
-  /** The entries of ISO 32000-1, 9.6.5, and the Unicode map of 9.10.3. */
+  /** Adds the Type 3 font entries (ISO 32000-1, 9.6.5) and the Unicode map (9.10.3). */
   private void describe(COSDictionary font, List<Integer> characters) throws IOException {
     COSArray widths = new COSArray();
     COSArray names = new COSArray(List.of(COSInteger.ZERO));

@@ -38,19 +38,22 @@ import org.apache.pdfbox.util.Matrix;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws charts as the web app does, without a browser: the same input gives the same bytes on every
- * machine. Thread-safe; one drawing is made at a time.
+ * Renders charts as the web UI does, but without a browser. The same input produces identical bytes
+ * on every machine. Thread-safe; the chart script runs one input at a time.
  */
 public final class Pictures {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int SHARPNESS = 2;
 
-  /** Twice as large as the list of dashboards shows it, for sharp screens. */
+  /** Twice the size shown in the dashboard list, for high-DPI screens. */
   private static final int THUMBNAIL_WIDTH = 320;
 
   private static final int THUMBNAIL_HEIGHT = 200;
 
-  /** Java's graphics know a weight of its own as a family. */
+  /**
+   * This style is rewritten before rendering because AWT treats the semibold weight as a separate
+   * font family.
+   */
   private static final String SEMI_BOLD =
       "font-family:Inter, system-ui, sans-serif;font-weight:600;";
 
@@ -72,9 +75,9 @@ public final class Pictures {
   private @Nullable ChartScript script;
 
   /**
-   * Draws.
+   * Renders charts to SVG pages.
    *
-   * @param input JSON as {@code Drawing} in {@code web/ui/src/features/pictures/pages.ts} says
+   * @param input the chart script's JSON input, as declared in the web UI's {@code pages.ts}
    */
   public List<Page> draw(String input) {
     try {
@@ -89,12 +92,12 @@ public final class Pictures {
                       page.notices()))
           .toList();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("the script that draws has failed", e.getCause());
+      throw new IllegalStateException("the chart rendering script failed", e.getCause());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the script did not answer with pages", e);
+      throw new IllegalStateException("the chart rendering script returned invalid pages", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "The drawing was interrupted.", null, e);
+      throw new WeirException(ErrorCode.CANCELLED, "Chart rendering was interrupted.", null, e);
     }
   }
 
@@ -112,12 +115,12 @@ public final class Pictures {
     return fonts;
   }
 
-  /** The page as a PNG with two pixels for each of a screen. */
+  /** Rasterizes the page as a PNG at twice its CSS pixel size. */
   public byte[] png(Page page) {
     return png(page, page.width() * SHARPNESS, page.height() * SHARPNESS);
   }
 
-  /** The upper part of the page as a small PNG. */
+  /** Rasterizes the top of the page as a small PNG. */
   public byte[] thumbnail(Page page) {
     return png(page, THUMBNAIL_WIDTH, THUMBNAIL_HEIGHT);
   }
@@ -143,15 +146,15 @@ public final class Pictures {
   }
 
   /**
-   * The pages as a PDF, each as wide as A4 is long.
+   * Writes the pages as a PDF with the width of landscape A4.
    *
-   * @param title of the document
+   * @param title the document title
    */
   public byte[] pdf(List<Page> pages, String title) {
     try (PDDocument document = new PDDocument();
         ByteArrayOutputStream out = new ByteArrayOutputStream()) {
       document.getDocumentInformation().setTitle(title);
-      // Otherwise made from the time.
+      // The default ID derives from the current time, which would make the output nondeterministic.
       document.setDocumentId(0L);
       InvisibleText text = new InvisibleText(document, fonts());
       for (Page page : pages) {
@@ -191,7 +194,7 @@ public final class Pictures {
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
                 null,
                 LoaderContext.builder().documentLimits(LIMITS).build()),
-        "the script made an SVG that cannot be read");
+        "the chart rendering script produced invalid SVG");
   }
 
   private static void render(SVGDocument svg, Page page, Graphics2D graphics, Output output) {

@@ -15,9 +15,9 @@ import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 import org.apache.pdfbox.util.Matrix;
 
 /**
- * Draws as {@link Graphics2DOutput} does, which makes shapes of texts, and notes the texts, so that
- * a document can have them unseen at the same places: they can then be searched, copied and read
- * aloud. For one thread.
+ * A {@link Graphics2DOutput} that also records the text that it renders as shapes. A PDF overlays
+ * the recorded text invisibly at the same positions, for search, copying and screen readers. Not
+ * thread-safe.
  */
 final class TextLayer extends Graphics2DOutput {
   private final Letters letters;
@@ -48,15 +48,16 @@ final class TextLayer extends Graphics2DOutput {
   }
 
   /**
-   * Letters that follow one another.
+   * A run of consecutive characters.
    *
-   * @param at where the first one begins, on the page once it is placed
-   * @param size of the font
+   * @param at position of the first character; in page coordinates once the run is positioned
+   * @param size font size
    */
   private record Line(AffineTransform at, float size, StringBuilder text) {}
 
   /**
-   * Hears of a text's letters before their shapes are drawn, which is when their place is known.
+   * Collects characters before their shapes are rendered. Their position on the page is known only
+   * at rendering time.
    */
   private static final class Letters implements TextOutput {
     private final List<Line> placed = new ArrayList<>();
@@ -98,7 +99,10 @@ final class TextLayer extends Graphics2DOutput {
     }
   }
 
-  /** Writes them, unseen, onto a page of that height whose origin is at the bottom. */
+  /**
+   * Writes the recorded text invisibly onto a page of the given height, whose origin is at the
+   * bottom.
+   */
   void write(PDPageContentStream content, int height, InvisibleText text) throws IOException {
     content.beginText();
     content.setRenderingMode(RenderingMode.NEITHER);

@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the texts of an SVG that need fallback fonts or shaping with their outlines. JSVG
- * renders a text with one font, one character at a time, from left to right.
+ * Replaces SVG text elements that need fallback fonts or shaping with their outlines. JSVG renders
+ * text in a single font, one character at a time, from left to right.
  */
 final class TextOutlines {
-  /** The chart script writes texts without child elements. */
+  /** Matches a text element. The chart script never gives them child elements. */
   private static final Pattern TEXT = Pattern.compile("<text( [^>]*)>([^<]+)</text>");
 
   private static final Pattern ATTRIBUTE = Pattern.compile("([\\w:-]+)=\"([^\"]*)\"");
@@ -23,7 +23,7 @@ final class TextOutlines {
   private static final Pattern BOLD = Pattern.compile("\\b(bold|[6-9]00)\\b");
   private static final double SIZE_DEFAULT = 12;
 
-  /** From the middle of a line of Inter down to its baseline, in units of the font size. */
+  /** Distance from the center of a line of Inter to its baseline, in ems. */
   private static final double CENTER_TO_BASELINE = 0.36;
 
   private TextOutlines() {}
@@ -97,7 +97,7 @@ final class TextOutlines {
     return Objects.requireNonNullElse(attributes.remove(name), absent);
   }
 
-  /** The entities that the chart script and ECharts write. */
+  /** Decodes the XML entities that the chart script and ECharts write. */
   private static String unescape(String content) {
     return content
         .replace("&lt;", "<")

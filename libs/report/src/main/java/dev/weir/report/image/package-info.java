@@ -1,4 +1,4 @@
-/** Pictures and documents of charts, drawn as the web app draws them. */
+/** Renders charts to SVG, PNG and PDF using the web UI's chart code. */
 @NullMarked
 package dev.weir.report.image;
 

@@ -7,14 +7,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a chart.
+ * The query result of one chart.
  *
- * @param columns of the rows
- * @param rows JSON, as {@link QueryHandle#writeJsonRows} writes it
- * @param truncated there are more than {@code rows}
- * @param totalRows of a truncated result, see {@link RowCounter}; null if complete or not counted
- * @param error why there are none; null when there is no reason but that there are none
- * @param result the stored result, which CSV and Excel files are written from; null in other
+ * @param columns the result columns
+ * @param rows the rows as JSON, in the format of {@link QueryHandle#writeJsonRows}
+ * @param truncated whether the result has more rows than {@code rows}
+ * @param totalRows total row count of a truncated result (see {@link RowCounter}); null if complete
+ *     or not counted
+ * @param error the error message if the query failed, otherwise null
+ * @param result the stored result from which CSV and Excel files are written; null for other
  *     formats and after an error
  */
 public record ChartRows(
@@ -25,12 +26,12 @@ public record ChartRows(
     @Nullable String error,
     @Nullable QueryHandle result) {
 
-  /** A chart whose query has failed. */
+  /** Creates the result of a chart whose query failed. */
   public static ChartRows failed(String error) {
     return new ChartRows(List.of(), "[]", false, null, error, null);
   }
 
-  /** {@code first 10 of 1,200 rows}, for a truncated result of which so many rows are shown. */
+  /** Describes a truncated result, for example {@code first 10 of 1,200 rows}. */
   public String describeFirst(long shown) {
     return totalRows == null
         ? String.format(Locale.ROOT, "first %,d rows; there are more", shown)

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The charts that a report shows, and what each of them asks.
+ * The charts of a report and their queries.
  *
- * @param title of the whole
- * @param note what it is narrowed to, for people; may be empty
- * @param link to the same in the browser, beginning with a slash
+ * @param title the report title
+ * @param note human-readable summary of the applied filters; may be empty
+ * @param link path of the same content in the web UI, starting with a slash
  * @param spec {@code charts}, {@code layout} and {@code tabs} as in a Dashboard
- * @param flow the charts stand below one another, and the layout says nothing
- * @param queries by name of chart; a text has none
+ * @param flow whether the charts are stacked vertically, ignoring the layout
+ * @param queries queries by chart name; text charts have no entry
  */
 public record ReportCharts(
     String title,
@@ -23,7 +23,7 @@ public record ReportCharts(
     boolean flow,
     Map<String, QueryRequest> queries) {
 
-  /** The same with queries that return all of their rows. */
+  /** Returns a copy whose queries have no row limit. */
   ReportCharts withoutRowLimits() {
     Map<String, QueryRequest> unlimited = new LinkedHashMap<>();
     queries.forEach((name, query) -> unlimited.put(name, query.withRowsMax(0)));

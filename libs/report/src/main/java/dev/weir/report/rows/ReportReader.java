@@ -40,20 +40,25 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the queries of a report as one person, all at the same moment of the data. Thread-safe. */
+/**
+ * Runs a report's queries as one user, reading all tables at the same point in time. Thread-safe.
+ */
 public final class ReportReader {
-  /** Rows of a query on paper; more than anybody reads. */
+  /** Row limit for a SQL report in a rendered format such as PDF. */
   private static final int PAPER_ROWS = 1_000;
 
-  /** Rows in the message to a webhook of type Json, beside the complete file. */
+  /** Row limit for the body of a Json webhook. The accompanying file is complete. */
   private static final int WEBHOOK_ROWS = 100_000;
 
-  /** Rows in a chat message. */
+  /** Row limit for a chat message. */
   public static final int CHAT_ROWS = 10;
 
   private static final String CHART = "rows";
 
-  /** The report shall rather come later than without the chart. */
+  /**
+   * Transient errors. They fail the whole report so that it is retried instead of sent without the
+   * chart.
+   */
   private static final Set<String> PASSING =
       Set.of(
           ErrorCode.UNAVAILABLE.name(),
@@ -75,11 +80,11 @@ public final class ReportReader {
   }
 
   /**
-   * What {@code caller} sees of a report.
+   * Runs the report's queries as {@code caller}.
    *
-   * @param asOf the moment that all tables are read at
-   * @throws WeirException when no chart has rows, or one may have some later
-   * @throws InterruptedException the queries were stopped
+   * @param asOf the instant at which all tables are read
+   * @throws WeirException if every chart fails, or any chart fails with a transient error
+   * @throws InterruptedException if interrupted; the queries are cancelled
    */
   public ReportRows read(Report report, Caller caller, Instant asOf) throws InterruptedException {
     ReportSpec spec = report.getSpec();
@@ -95,7 +100,7 @@ public final class ReportReader {
         (request, result) -> ResultRows.forFile(gateway, request, result, jsonRowsMax));
   }
 
-  /** The time zone of a report: that of its schedule, and UTC without one. */
+  /** Returns the time zone of the report's schedule, or UTC if it has no schedule. */
   public static ZoneId zone(ReportSpec spec) {
     return spec.schedule() == null
         ? ZoneOffset.UTC
@@ -111,7 +116,7 @@ public final class ReportReader {
         .orElse(0);
   }
 
-  /** The same of charts that are already loaded, for rendering. */
+  /** Runs the queries of already loaded charts for rendering. */
   public ReportRows read(ReportCharts charts, ZonedDateTime asOf) throws InterruptedException {
     return read(
         charts, asOf, (request, result) -> ResultRows.forRendering(gateway, request, result));
@@ -151,7 +156,7 @@ public final class ReportReader {
         rows.put(query.getKey(), ChartRows.failed(error.message()));
       }
     } finally {
-      // Those that nobody waits for any more; nothing happens to one that has ended.
+      // Cancel queries that are still running. This has no effect on finished queries.
       queries.values().forEach(QueryHandle::cancel);
     }
     if (first != null && rows.values().stream().allMatch(chart -> chart.error() != null)) {
@@ -160,7 +165,7 @@ public final class ReportReader {
     String note = (charts.note().isEmpty() ? "" : charts.note() + " · ") + limits(charts);
     return new ReportRows(
         charts.title(),
-        note + "data of " + MOMENT.format(asOf) + " " + TimeZones.engineName(asOf.getZone()),
+        note + "data as of " + MOMENT.format(asOf) + " " + TimeZones.engineName(asOf.getZone()),
         charts.link(),
         charts.spec(),
         charts.flow(),
@@ -170,7 +175,7 @@ public final class ReportReader {
         access);
   }
 
-  /** Names the other users whose permissions may have removed rows. */
+  /** Returns a note that names the other users whose permissions may have removed rows. */
   private static String limits(ReportCharts charts) {
     String users =
         charts.queries().values().stream()
@@ -178,7 +183,7 @@ public final class ReportReader {
             .map(Ids::name)
             .distinct()
             .collect(Collectors.joining(" and "));
-    return users.isEmpty() ? "" : "only rows that " + users + " may read too · ";
+    return users.isEmpty() ? "" : "only rows that " + users + " can also read · ";
   }
 
   private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
@@ -227,13 +232,13 @@ public final class ReportReader {
         spec.title(), found.note(), found.link(), found.spec(), found.flow(), found.queries());
   }
 
-  /** How the browser names something in the namespace of the report. */
+  /** Returns the web UI slug of a resource in the report's namespace. */
   public static String slug(Report report, String name) {
     String namespace = report.namespaceOrDefault();
     return namespace.equals(ApiGroup.DEFAULT_NAMESPACE) ? name : namespace + "~" + name;
   }
 
-  /** {@code namespace/name}. */
+  /** Returns the report's name as {@code namespace/name}. */
   public static String name(Report report) {
     return report.namespaceOrDefault() + "/" + report.getMetadata().getName();
   }
