@@ -28,7 +28,9 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.iceberg.catalog.TableIdentifier;
 
-/** Runs the statements about users, roles and privileges; administrators only. Thread-safe. */
+/**
+ * Runs the statements that manage users, roles and privileges. Administrators only. Thread-safe.
+ */
 final class AccessStatements {
   private final MetaCalls meta;
   private final TableAccess access;
@@ -59,7 +61,7 @@ final class AccessStatements {
   private CommandResult dropRole(AccessCommand.DropRole drop, Caller caller) {
     if (drop.ifExists()
         && roles(caller).stream().noneMatch(role -> role.getName().equals(drop.role()))) {
-      return Answers.status("role " + drop.role() + " was not there");
+      return Answers.status("role " + drop.role() + " does not exist");
     }
     requireRole(drop.role(), caller);
     DeleteRoleRequest request =
@@ -83,7 +85,10 @@ final class AccessStatements {
         "user " + create.user(), create.ifNotExists(), stub -> stub.putPrincipal(request));
   }
 
-  /** Meta says whether it is there already: of two at once, one creates it. */
+  /**
+   * Creates a user or role. The meta service detects duplicates, so exactly one of two concurrent
+   * attempts creates the object.
+   */
   private CommandResult created(
       String what, boolean fineIfThere, Function<MetaServiceBlockingStub, ?> call) {
     try {
@@ -95,12 +100,9 @@ final class AccessStatements {
       }
       if (!fineIfThere) {
         throw new WeirException(
-            ErrorCode.ALREADY_EXISTS,
-            "the " + what + " is there already",
-            "Choose another name.",
-            failure);
+            ErrorCode.ALREADY_EXISTS, what + " already exists", "Choose another name.", failure);
       }
-      return Answers.status(what + " is there already");
+      return Answers.status(what + " already exists");
     }
   }
 
@@ -108,12 +110,12 @@ final class AccessStatements {
     if (drop.user().equals(caller.principal())) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "you cannot drop yourself",
-          "Ask another administrator to do it.");
+          "you cannot drop your own user",
+          "Ask another administrator to drop the user.");
     }
     if (!users(caller).contains(drop.user())) {
       if (drop.ifExists()) {
-        return Answers.status("user " + drop.user() + " was not there");
+        return Answers.status("user " + drop.user() + " does not exist");
       }
       requireUser(drop.user(), caller);
     }
@@ -218,10 +220,10 @@ final class AccessStatements {
   private static WeirException notFound(String what, String name, List<String> names) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
-        "no " + what + " " + name,
+        what + " " + name + " does not exist",
         NearestName.of(name, names)
             .map(nearest -> "Did you mean " + nearest + "?")
-            .orElse("SHOW " + what.toUpperCase(Locale.ROOT) + "S lists them."));
+            .orElse("Run SHOW " + what.toUpperCase(Locale.ROOT) + "S to list the existing names."));
   }
 
   private static String list(Set<Privilege> privileges) {

@@ -6,24 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers of commands. Stateless. */
+/** Factory methods for {@link CommandResult}. Stateless. */
 final class Answers {
 
   private Answers() {}
 
-  /** One row that says what was done. */
+  /** Returns a single-row result with a status message. */
   static CommandResult status(String status) {
     return new CommandResult(
         List.of(new ResultColumn("status", "VARCHAR", false)), List.of(List.of(status)), -1);
   }
 
-  /** One row with the number of rows that were changed. */
+  /** Returns a single-row result with the number of affected rows. */
   static CommandResult count(long rows) {
     return new CommandResult(
         List.of(new ResultColumn("count", "BIGINT", false)), List.of(List.of(rows)), rows);
   }
 
-  /** A table in the making: {@code columns} are name and type by turns. */
+  /** Starts a tabular result. {@code columns} alternates column names and types. */
   static Table table(String... columns) {
     List<ResultColumn> typed = new ArrayList<>();
     for (int i = 0; i < columns.length; i += 2) {
@@ -32,7 +32,7 @@ final class Answers {
     return new Table(List.copyOf(typed), new ArrayList<>());
   }
 
-  /** Rows under columns. Not thread-safe. */
+  /** A builder of a tabular result. Not thread-safe. */
   record Table(List<ResultColumn> columns, List<List<@Nullable Object>> rows) {
 
     Table add(@Nullable Object... values) {

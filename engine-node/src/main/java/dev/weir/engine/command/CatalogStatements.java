@@ -31,7 +31,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
-/** Runs the statements that change namespaces and tables; views are {@link ViewStatements}. */
+/** Runs DDL for namespaces and tables, and delegates view DDL to {@link ViewStatements}. */
 final class CatalogStatements {
   private final Catalogs catalogs;
   private final TableAccess access;
@@ -80,7 +80,7 @@ final class CatalogStatements {
     access.requireCreate(namespace, context);
     boolean there = catalogs.namespaces(context.caller()).namespaceExists(namespace);
     if (there && create.ifNotExists()) {
-      return Answers.status("namespace " + namespace + " is there already");
+      return Answers.status("namespace " + namespace + " already exists");
     }
     CatalogCalls.run(
         "create the namespace " + namespace,
@@ -98,10 +98,10 @@ final class CatalogStatements {
     if (!dropped && !drop.ifExists()) {
       throw new WeirException(
           ErrorCode.NAMESPACE_NOT_FOUND,
-          "no namespace " + namespace,
-          "SHOW NAMESPACES lists them.");
+          "namespace " + namespace + " does not exist",
+          "Run SHOW NAMESPACES to list the namespaces.");
     }
-    return Answers.status("namespace " + namespace + (dropped ? " dropped" : " was not there"));
+    return Answers.status("namespace " + namespace + (dropped ? " dropped" : " does not exist"));
   }
 
   private CommandResult createTable(
@@ -110,7 +110,7 @@ final class CatalogStatements {
     TableDefinition definition = TableDefinition.declared(create.columns(), create.clauses());
     Optional<Relation> there = access.find(name, context);
     if (there.isPresent() && create.ifNotExists()) {
-      return Answers.status("table " + name + " is there already");
+      return Answers.status("table " + name + " already exists");
     }
     progress.makes(Derivation.ofNothing(name.toString()), List.of());
     if (there.isPresent() && create.orReplace()) {
@@ -129,7 +129,7 @@ final class CatalogStatements {
     TableIdentifier name = TableAccess.qualified(create.table(), context);
     Optional<Relation> there = access.find(name, context);
     if (there.isPresent() && create.ifNotExists()) {
-      return Answers.status("table " + name + " is there already");
+      return Answers.status("table " + name + " already exists");
     }
     if (there.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);
@@ -144,17 +144,15 @@ final class CatalogStatements {
       boolean view = there.get().getKind() == RelationKind.VIEW;
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          (view ? "the view " : "the table ")
-              + TableAccess.identifier(there.get())
-              + " is there already",
-          "Choose another name, or DROP it first.");
+          (view ? "view " : "table ") + TableAccess.identifier(there.get()) + " already exists",
+          "Choose another name, or drop the existing table or view first.");
     }
   }
 
   private CommandResult dropTable(TableCommand.DropRelation drop, QueryContext context) {
     TableIdentifier name = TableAccess.qualified(drop.name(), context);
     if (drop.ifExists() && access.find(name, context).isEmpty()) {
-      return Answers.status("table " + name + " was not there");
+      return Answers.status("table " + name + " does not exist");
     }
     TableIdentifier exact = require(name, Privilege.DROP, context);
     CatalogCalls.run(
@@ -168,23 +166,25 @@ final class CatalogStatements {
     String column = add.column().name();
     boolean there = findColumn(table, column).isPresent();
     if (there && add.ifNotExists()) {
-      return Answers.status("column " + column + " is there already");
+      return Answers.status("column " + column + " already exists");
     }
     if (there) {
       throw new WeirException(
-          ErrorCode.ALREADY_EXISTS, "the table has a column " + column, "Choose another name.");
+          ErrorCode.ALREADY_EXISTS,
+          "the table already has a column " + column,
+          "Choose another name.");
     }
     if (add.column().required()) {
       throw new WeirException(
           ErrorCode.NULL_NOT_ALLOWED,
-          "a new column cannot be NOT NULL: the rows that are there have no value in it",
-          "Leave NOT NULL out.");
+          "a new column cannot be NOT NULL: existing rows have no value for it",
+          "Remove NOT NULL from the column definition.");
     }
     if (table.schema().columns().size() >= TableDefinition.COLUMNS_MAX) {
       throw new WeirException(
           ErrorCode.TOO_MANY_COLUMNS,
-          "the table has " + TableDefinition.COLUMNS_MAX + " columns, which is the most",
-          "Drop one, or keep what belongs together in a STRUCT.");
+          "the table already has the maximum of " + TableDefinition.COLUMNS_MAX + " columns",
+          "Drop a column, or group related columns in a STRUCT.");
     }
     Type type = SqlTypes.declared(column, add.column().type(), new AtomicInteger());
     CatalogCalls.run(
@@ -198,7 +198,7 @@ final class CatalogStatements {
     Table table = load(name, context);
     Optional<Types.NestedField> column = findColumn(table, drop.column());
     if (column.isEmpty() && drop.ifExists()) {
-      return Answers.status("column " + drop.column() + " was not there");
+      return Answers.status("column " + drop.column() + " does not exist");
     }
     Types.NestedField field = column.orElseThrow(() -> unknownColumn(table, drop.column()));
     boolean sorted =
@@ -207,10 +207,10 @@ final class CatalogStatements {
     if (table.schema().identifierFieldIds().contains(field.fieldId()) || sorted) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the column "
+          "cannot drop column "
               + field.name()
-              + " is part of the primary key, the sort order or the partitions",
-          "Copy the table with another key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
+              + ": it is part of the primary key, the sort order or the partitioning",
+          "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
     }
     CatalogCalls.run(
         "drop the column " + field.name(),
@@ -229,7 +229,7 @@ final class CatalogStatements {
     if (taken.isPresent() && !taken.get().name().equals(old)) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "the table has a column " + taken.get().name(),
+          "the table already has a column " + taken.get().name(),
           "Choose another name.");
     }
     CatalogCalls.run(
@@ -247,9 +247,9 @@ final class CatalogStatements {
             .name();
     String text = comment.comment().isEmpty() ? null : comment.comment();
     CatalogCalls.run(
-        "comment the column " + column,
+        "set the comment of the column " + column,
         () -> table.updateSchema().updateColumnDoc(column, text).commit());
-    return Answers.status("column " + column + " commented");
+    return Answers.status("comment of column " + column + " set");
   }
 
   private CommandResult setOptions(TableCommand.SetOptions set, QueryContext context) {
@@ -307,7 +307,7 @@ final class CatalogStatements {
     return Answers.status("table " + name + " renamed to " + newName);
   }
 
-  /** The full new name: without a namespace it is in that of the old one. */
+  /** Returns the qualified new name. An unqualified name stays in the namespace of the old name. */
   static TableIdentifier newName(
       TableCommand.RenameRelation rename, TableIdentifier old, QueryContext context) {
     return rename.newName().namespace().isEmpty()

@@ -2,20 +2,20 @@ package dev.weir.engine.command;
 
 import java.util.List;
 
-/** Knows the ComputeClusters of the warehouse and their nodes. Thread-safe. */
+/** Lists the warehouse's ComputeClusters and their state. Thread-safe. */
 @FunctionalInterface
 public interface ClusterDirectory {
 
-  /** All of them, by name. */
+  /** Returns all clusters, ordered by name. */
   List<Cluster> list();
 
   /**
-   * A ComputeCluster as it is now.
+   * The current state of a ComputeCluster.
    *
-   * @param nodes that are ready
-   * @param state {@code Running}, {@code Suspended} and so on
-   * @param running queries that run
-   * @param queued queries that wait
+   * @param nodes number of ready nodes
+   * @param state for example {@code Running} or {@code Suspended}
+   * @param running number of running queries
+   * @param queued number of queued queries
    */
   record Cluster(String name, int nodes, String state, int running, int queued) {}
 }

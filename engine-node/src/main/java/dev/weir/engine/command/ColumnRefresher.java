@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Updates the columns of external tables in the catalog before a statement is bound to them.
  *
  * <p>This is best effort, so that statements can be described while a database is down. The fetch
- * verifies the columns again and refuses rows of a stale schema. Thread-safe.
+ * verifies the columns again and rejects rows with a stale schema. Thread-safe.
  */
 final class ColumnRefresher {
   private static final Logger LOG = LoggerFactory.getLogger(ColumnRefresher.class);
@@ -55,7 +55,7 @@ final class ColumnRefresher {
     this.databases = databases;
   }
 
-  /** Returns whether a table of {@code resolution} was stale. */
+  /** Refreshes the external tables of {@code resolution} and returns whether any was stale. */
   boolean refresh(Resolution resolution, QueryContext context) {
     Map<String, List<ResolvedOutsideTable>> byConnection =
         resolution.relations().values().stream()
@@ -65,7 +65,8 @@ final class ColumnRefresher {
     Map<TableIdentifier, TableColumns> stale = new HashMap<>();
     byConnection.forEach(
         (connection, tables) -> stale.putAll(findStale(connection, tables, context)));
-    // Readers may not write to the catalog. Nothing that is written here comes from the caller.
+    // The caller may lack write access to the catalog, so write as admin. This is safe because none
+    // of the written data comes from the caller.
     Caller service = new Caller(context.caller().tenant(), "admin", "Weir", List.of(), true);
     stale.forEach(
         (name, columns) -> {

@@ -33,9 +33,9 @@ import org.apache.iceberg.view.View;
 import org.apache.iceberg.view.ViewBuilder;
 
 /**
- * Runs the statements about connections. Tables of a database outside are views in the catalog,
- * {@code connection.schema.table}, so that they are found, described and granted like all others;
- * see {@link ResolvedOutsideTable}. Thread-safe.
+ * Runs the statements that manage connections. Tables of an external database are registered as
+ * catalog views named {@code connection.schema.table}, so that listing, describing and granting
+ * work as for any other relation; see {@link ResolvedOutsideTable}. Thread-safe.
  */
 final class ConnectionStatements {
   private final Catalogs catalogs;
@@ -66,16 +66,17 @@ final class ConnectionStatements {
     if (there.isPresent() && !create.orReplace()) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "the connection " + create.name() + " is there already",
+          "connection " + create.name() + " already exists",
           "Use CREATE OR REPLACE CONNECTION.");
     }
     SupportsNamespaces namespaces = catalogs.namespaces(context.caller());
     Namespace own = Namespace.of(create.name());
     if (there.isEmpty()
-        && CatalogCalls.call("look for " + own, () -> namespaces.namespaceExists(own))) {
+        && CatalogCalls.call(
+            "look up the namespace " + own, () -> namespaces.namespaceExists(own))) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "there is a namespace " + own + ", so no connection can be called so",
+          "the connection name " + own + " is already used by a namespace",
           "Give the connection another name (catalogName).");
     }
     boolean changed = !settings.equals(there.orElse(null));
@@ -117,7 +118,10 @@ final class ConnectionStatements {
         .result();
   }
 
-  /** Makes the catalog have those tables, and writes nothing when it has. */
+  /**
+   * Synchronizes the connection's catalog views with the tables found in the database. Writes
+   * nothing if they already match.
+   */
   private void bring(Namespace own, OutsideCatalog found, Caller caller) {
     ViewCatalog views = catalogs.views(caller);
     ensure(own, caller);
@@ -189,7 +193,7 @@ final class ConnectionStatements {
     return view.properties().containsKey(ResolvedOutsideTable.CONNECTION);
   }
 
-  /** The tables that a connection has brought into the catalog. */
+  /** Returns the external tables that a connection has registered in the catalog. */
   private Set<TableIdentifier> own(Namespace own, Caller caller) {
     ViewCatalog views = catalogs.views(caller);
     Set<TableIdentifier> all = new HashSet<>();
@@ -210,13 +214,13 @@ final class ConnectionStatements {
   private CommandResult drop(ConnectionCommand.DropConnection drop, Caller caller) {
     if (connections.find(drop.name()).isEmpty()) {
       if (drop.ifExists()) {
-        return Answers.status("connection " + drop.name() + " was not there");
+        return Answers.status("connection " + drop.name() + " does not exist");
       }
       throw Connections.unknown(drop.name());
     }
     Namespace own = Namespace.of(drop.name());
     SupportsNamespaces namespaces = catalogs.namespaces(caller);
-    if (CatalogCalls.call("look for " + own, () -> namespaces.namespaceExists(own))) {
+    if (CatalogCalls.call("look up the namespace " + own, () -> namespaces.namespaceExists(own))) {
       ViewCatalog views = catalogs.views(caller);
       for (TableIdentifier table : own(own, caller)) {
         CatalogCalls.run("remove the table " + table, () -> views.dropView(table));

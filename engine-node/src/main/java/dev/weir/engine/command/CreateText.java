@@ -15,7 +15,7 @@ import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 
-/** The statements that would make a table or view again. Stateless. */
+/** Generates the CREATE statement of a table or view, for SHOW CREATE. Stateless. */
 final class CreateText {
   private static final Map<String, String> OPTIONS =
       Map.of(
@@ -26,7 +26,9 @@ final class CreateText {
           "comment",
           "comment");
 
-  /** As Iceberg writes them: {@code day}, {@code bucket[16]}. */
+  /**
+   * Matches a partition transform as Iceberg prints it, such as {@code day} or {@code bucket[16]}.
+   */
   private static final Pattern TRANSFORM = Pattern.compile("([a-z]+)(?:\\[(\\d+)])?");
 
   private CreateText() {}

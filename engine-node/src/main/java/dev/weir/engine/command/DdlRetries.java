@@ -15,8 +15,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats a statement with IF [NOT] EXISTS or OR REPLACE that lost a race between its existence
- * check and its commit. Such a statement is valid whichever of the two commits first. Thread-safe.
+ * Retries a statement with IF [NOT] EXISTS or OR REPLACE that lost a race between its existence
+ * check and its commit. Such a statement is valid regardless of which competitor commits first.
+ * Thread-safe.
  */
 final class DdlRetries {
   /** Retries in one process are serialized, so this bounds races with other gateways only. */
@@ -64,7 +65,10 @@ final class DdlRetries {
     }
   }
 
-  /** The name that a conditional statement changes; null for any other statement. */
+  /**
+   * Returns the name of the object that a conditional statement changes, or null for any other
+   * statement.
+   */
   private static @Nullable String targetOf(TableCommand command, QueryContext context) {
     return switch (command) {
       case TableCommand.CreateNamespace create when create.ifNotExists() ->

@@ -33,7 +33,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.iceberg.catalog.TableIdentifier;
 
-/** Every statement that is not a query: parses it and gives it to what runs its kind. */
+/** Parses statements that are not queries and dispatches each to the handler for its kind. */
 public final class Statements implements CommandRunner {
   private static final Set<ErrorCode> CAUSED_BY_OTHER_COMMIT =
       Set.of(ErrorCode.COMMIT_CONFLICT, ErrorCode.PRIMARY_KEY_DUPLICATE, ErrorCode.ALREADY_EXISTS);
@@ -48,11 +48,13 @@ public final class Statements implements CommandRunner {
   private final StatementParameters parameters;
 
   /**
-   * @param meta for names, rights, users and roles
-   * @param clusters what SHOW CLUSTERS tells
-   * @param usage the rows of SHOW USAGE
-   * @param connections to databases outside
-   * @param databases reaches them
+   * Creates a dispatcher.
+   *
+   * @param meta provides names, privileges, users and roles
+   * @param clusters provides the rows of SHOW CLUSTERS
+   * @param usage provides the rows of SHOW USAGE
+   * @param connections stored settings of connections to external databases
+   * @param databases opens sessions on external databases
    */
   public Statements(
       DataStatements data,
@@ -89,7 +91,8 @@ public final class Statements implements CommandRunner {
   @Override
   public List<String> parameterTypes(Command command, QueryContext context) {
     if (command instanceof ConnectionCommand.CreateConnection create) {
-      // A background statement is described before it is queued; no password may reach the queue.
+      // A background statement is described before it is queued. Validate the settings now so that
+      // no password reaches the queue.
       TableAccess.requireAdmin(context.caller(), create.kind());
       var unused = ConnectionSettings.parse(create.name(), create.settings());
     }
@@ -124,7 +127,7 @@ public final class Statements implements CommandRunner {
     }
   }
 
-  /** Runs a write unless an execution with the same write id has committed. */
+  /** Runs a write unless an execution with the same write ID has already committed. */
   private CommandResult runOnce(
       Command write, TableIdentifier table, QueryContext context, Progress progress)
       throws InterruptedException {
@@ -135,7 +138,8 @@ public final class Statements implements CommandRunner {
     try {
       return dispatch(write, context, progress);
     } catch (WeirException failure) {
-      // An earlier execution that was still running may have committed since, and caused this.
+      // An earlier execution of the same write may have committed in the meantime and caused this
+      // failure.
       if (!CAUSED_BY_OTHER_COMMIT.contains(failure.code())) {
         throw failure;
       }
@@ -152,7 +156,7 @@ public final class Statements implements CommandRunner {
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case SetCommand set -> Answers.status("max_threads = " + set.maxThreads());
-      default -> throw new IllegalArgumentException("no such command: " + command.kind());
+      default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());
     };
   }
 

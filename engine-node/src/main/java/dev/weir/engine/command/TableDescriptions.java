@@ -32,7 +32,7 @@ import org.apache.iceberg.view.SQLViewRepresentation;
 import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
-/** What one table or view is: columns, statement that makes it, snapshots, files. Thread-safe. */
+/** Describes a table or view: its columns, CREATE statement, snapshots and files. Thread-safe. */
 final class TableDescriptions {
   private final Catalogs catalogs;
   private final TableAccess access;
@@ -186,7 +186,7 @@ final class TableDescriptions {
     return answer.result();
   }
 
-  // Bounds would tell values of rows and columns that a policy hides.
+  // Key bounds would reveal values that a row filter or column mask hides.
   private static boolean isWhole(Policy policy) {
     return policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
   }

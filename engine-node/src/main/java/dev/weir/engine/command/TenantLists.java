@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Lists of a tenant: administrators see everybody's, others what is about themselves. Thread-safe.
+ * Runs the SHOW statements that list a tenant's objects. Administrators see all entries; other
+ * users see only their own. Thread-safe.
  */
 final class TenantLists {
   private static final double MICROS_PER_SECOND = 1e6;

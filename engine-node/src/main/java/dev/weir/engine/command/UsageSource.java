@@ -7,6 +7,9 @@ import java.util.List;
 /** The recorded usage, for SHOW USAGE. Thread-safe. */
 @FunctionalInterface
 public interface UsageSource {
-  /** The caller's own usage, or that of all users for an administrator; the latest day first. */
+  /**
+   * Returns the caller's own usage, or the usage of all users for an administrator, latest day
+   * first.
+   */
   List<QueryUsage> listUsage(Caller caller);
 }

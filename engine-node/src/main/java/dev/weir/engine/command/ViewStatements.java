@@ -31,7 +31,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.view.ViewBuilder;
 
-/** Runs the statements that change views, kept as Iceberg views in DuckDB's dialect. */
+/** Runs DDL for views, which are stored as Iceberg views in DuckDB's dialect. */
 final class ViewStatements {
   /** Dialect of the SQL text of views. */
   static final String DIALECT = "duckdb";
@@ -52,7 +52,7 @@ final class ViewStatements {
     access.requireCreate(name.namespace(), context);
     Optional<Relation> there = access.find(name, context);
     if (there.isPresent() && create.ifNotExists()) {
-      return Answers.status("view " + name + " is there already");
+      return Answers.status("view " + name + " already exists");
     }
     boolean replace = there.isPresent() && create.orReplace();
     if (replace) {
@@ -98,8 +98,8 @@ final class ViewStatements {
     if (session.reads(name)) {
       throw new WeirException(
           ErrorCode.CYCLIC_VIEW,
-          "view " + name + " would lead back to itself",
-          "Read the tables that it stands for.");
+          "view " + name + " would refer to itself",
+          "Select from the view's underlying tables instead.");
     }
   }
 
@@ -107,8 +107,8 @@ final class ViewStatements {
     if (session.hasColumnsOfRows()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the columns of a view cannot change with the rows of its tables",
-          "Give PIVOT its values: ON column IN (…).");
+          "the columns of a view cannot depend on the data in its tables",
+          "List the PIVOT values explicitly: ON column IN (…).");
     }
   }
 
@@ -128,7 +128,7 @@ final class ViewStatements {
   CommandResult drop(TableCommand.DropRelation drop, QueryContext context) {
     TableIdentifier name = TableAccess.qualified(drop.name(), context);
     if (drop.ifExists() && access.find(name, context).isEmpty()) {
-      return Answers.status("view " + name + " was not there");
+      return Answers.status("view " + name + " does not exist");
     }
     TableIdentifier exact =
         TableAccess.identifier(access.require(name, RelationKind.VIEW, Privilege.DROP, context));

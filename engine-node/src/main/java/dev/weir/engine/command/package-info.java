@@ -1,4 +1,4 @@
-/** Runs parsed statements: what there is, who may do what, and what SHOW tells. */
+/** Execution of parsed commands: DDL, access control and SHOW. */
 @NullMarked
 package dev.weir.engine.command;
 

@@ -161,7 +161,7 @@ final class TypeParser {
 
   private int integer() {
     if (current.kind() != Kind.NUMBER || !current.text().matches("[0-9]{1,9}")) {
-      throw current.unexpected("a whole number");
+      throw current.unexpected("an integer");
     }
     return Integer.parseInt(advance().text());
   }

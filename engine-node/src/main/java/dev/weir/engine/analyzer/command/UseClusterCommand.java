@@ -4,9 +4,9 @@ import dev.weir.contracts.query.QueryStatus;
 
 /**
  * {@code USE CLUSTER name}, also written {@code SET cluster = name}: selects the ComputeCluster for
- * the session's later statements. Its result is one row with the column {@code cluster}.
+ * the session's later statements. The result is one row with the column {@code cluster}.
  *
- * @param cluster its name, not validated yet
+ * @param cluster the cluster name, not yet validated
  */
 public record UseClusterCommand(String cluster) implements Command {
   /** The statement kind. */

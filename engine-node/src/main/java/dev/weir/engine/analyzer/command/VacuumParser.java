@@ -6,7 +6,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses {@code VACUUM {TABLE name | WAREHOUSE} [RETAIN n HOURS [FORCE]] [DRY RUN]}. */
 final class VacuumParser {
-  /** The default of Iceberg's own remove_orphan_files. */
+  /** Matches the default of Iceberg's remove_orphan_files procedure. */
   private static final Duration RETENTION_DEFAULT = Duration.ofHours(72);
 
   /** Twice the 24 hours for which a background write may run before it commits its files. */
@@ -14,7 +14,7 @@ final class VacuumParser {
 
   private VacuumParser() {}
 
-  /** Whether the statement is Weir's VACUUM rather than DuckDB's. */
+  /** Returns whether the statement is Weir's VACUUM rather than DuckDB's. */
   static boolean isNext(TokenReader reader) {
     return reader.peek().isWord("VACUUM")
         && (reader.peek(1).isWord("TABLE") || reader.peek(1).isWord("WAREHOUSE"));

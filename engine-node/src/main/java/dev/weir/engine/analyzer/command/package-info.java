@@ -1,4 +1,4 @@
-/** Statements that are not queries: DDL, DML, SHOW. */
+/** Parsing of statements that are not queries: DDL, DML and SHOW. */
 @NullMarked
 package dev.weir.engine.analyzer.command;
 

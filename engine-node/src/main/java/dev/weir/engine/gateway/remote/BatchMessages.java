@@ -15,7 +15,7 @@ import org.apache.arrow.vector.ipc.message.ArrowRecordBatch;
 import org.apache.arrow.vector.ipc.message.MessageSerializer;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** Schemas and batches as Arrow IPC messages. Pure. */
+/** Serializes schemas and record batches to and from Arrow IPC messages. Stateless. */
 final class BatchMessages {
   private BatchMessages() {}
 
@@ -38,7 +38,7 @@ final class BatchMessages {
     return MessageSerializer.deserializeSchema(channel(message.newInput()));
   }
 
-  /** A batch; the caller closes it. */
+  /** Deserializes a record batch. The caller must close it. */
   static ArrowRecordBatch batch(ByteString message, BufferAllocator allocator) throws IOException {
     return (ArrowRecordBatch)
         MessageSerializer.deserializeMessageBatch(channel(message.newInput()), allocator);

@@ -21,9 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The door of a compute node for gateways, and the lease by which they find it. Thread-safe. */
+/**
+ * The gRPC server through which gateways reach a compute node, together with the lease that makes
+ * the node discoverable. Thread-safe.
+ */
 public final class ComputeDoor implements AutoCloseable {
-  /** Statements with long lists of parameters are large. */
+  /** Generous because statements with long parameter lists are large. */
   private static final int TASK_BYTES_MAX = 64 << 20;
 
   private static final long STOP_SECONDS = 2;
@@ -66,7 +69,7 @@ public final class ComputeDoor implements AutoCloseable {
           NettyServerBuilder.forAddress(
                   new InetSocketAddress(config.listenHost(), config.port()),
                   PartTls.ofServer(config.tls()))
-              // A call is handed over at once: nothing that blocks runs here.
+              // Safe because handlers pass each call to another thread and never block.
               .directExecutor()
               .maxInboundMessageSize(TASK_BYTES_MAX)
               .permitKeepAliveTime(KeepAlive.PERMITTED_EVERY.toSeconds(), TimeUnit.SECONDS)
@@ -86,22 +89,25 @@ public final class ComputeDoor implements AutoCloseable {
               + config.port()
               + ": "
               + e.getMessage(),
-          "Stop what listens there, or choose another port.",
+          "Stop the process that uses the port, or choose another port.",
           e);
     }
   }
 
-  /** The port that it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.getPort();
   }
 
-  /** Queries that the node has taken and not answered to the end. */
+  /** Returns the number of queries that the node has accepted and not yet finished. */
   public int running() {
     return endpoint.running();
   }
 
-  /** Takes no more queries, waits for those that run as long as it is configured, and leaves. */
+  /**
+   * Stops accepting queries, waits up to the configured timeout for running queries, and releases
+   * the lease.
+   */
   @Override
   public void close() {
     lease.drain();

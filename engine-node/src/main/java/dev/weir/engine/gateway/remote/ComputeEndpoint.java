@@ -44,8 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * ComputeService over the SQL engine of this node. A query resolves its names by what came with it
- * and by nothing else. Thread-safe.
+ * Implements ComputeService on this node's DuckDB. A query resolves names only against the
+ * relations sent with its task. Thread-safe.
  */
 final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     implements AutoCloseable {
@@ -53,7 +53,10 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   private static final long TELL_EVERY_MILLIS = 200;
   private static final long END_SECONDS = 5;
 
-  /** Other nodes can ask the object store, and this one has queries to run. */
+  /**
+   * Limits file reads for peers: they can fall back to the object store, and this node has its own
+   * queries to run.
+   */
   private static final int LENT_AT_ONCE = 8;
 
   private final Function<String, ParsedStatement> parser;
@@ -70,13 +73,16 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
           Thread.ofPlatform().daemon().name("task-timer").factory());
   private volatile boolean accepting = true;
 
-  /** The limits that came with the latest task. */
+  /** The cluster limits received with the latest task. */
   private volatile ClusterLimits limits;
 
   /**
-   * @param parser of queries
-   * @param runner closed with this
-   * @param files some bytes of a data file, for other nodes; null when they are not all here
+   * Creates the endpoint.
+   *
+   * @param parser parses query text
+   * @param runner executes queries; closed with this endpoint
+   * @param files reads a byte range of a data file for a peer node; returns null unless the whole
+   *     range is cached locally
    */
   ComputeEndpoint(
       EngineConfig config,
@@ -92,7 +98,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     this.admission = new Admission(() -> limits, () -> 1);
   }
 
-  /** Queries that this node has taken and not answered to the end. */
+  /** Returns the number of queries that this node has accepted and not yet finished. */
   int running() {
     return runs.size();
   }
@@ -101,7 +107,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   public void run(Task task, StreamObserver<RunEvent> observer) {
     Run run = new Run(task, (ServerCallStreamObserver<RunEvent>) observer);
     runs.add(run);
-    // Looked at behind the addition: whoever closes has either seen it or is seen here.
+    // Checked after the run is registered, so a concurrent drain either sees the run or is seen
+    // here.
     if (!accepting) {
       run.refuse();
       return;
@@ -148,9 +155,9 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   }
 
   /**
-   * Takes no more queries, and waits for those that run.
+   * Stops accepting queries and waits for running queries to finish.
    *
-   * @param millisMax after which it stops them
+   * @param millisMax how long to wait before aborting them
    */
   void drain(long millisMax) {
     accepting = false;
@@ -181,13 +188,13 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
   }
 
-  /** Stops what still runs. To be drained before. */
+  /** Stops the remaining threads. Call {@link #drain} first. */
   @Override
   public void close() {
     threads.shutdown();
     try {
       if (!threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("compute.close queries are cut off");
+        LOG.warn("compute.close timed out waiting for running queries");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -196,7 +203,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     runner.close();
   }
 
-  /** One query on this node. */
+  /** The execution of one query on this node. */
   private final class Run implements StatementRunner.Watcher {
     private final Task task;
     private final Stopper stopper = new Stopper(timer);
@@ -212,17 +219,18 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
               observer,
               () ->
                   stopper.stop(
-                      new WeirException(ErrorCode.CANCELLED, "the gateway has stopped it")));
+                      new WeirException(ErrorCode.CANCELLED, "the gateway cancelled the query")));
     }
 
     void refuse() {
-      events.fail(Status.UNAVAILABLE.withDescription("the node takes no more queries"));
+      events.fail(
+          Status.UNAVAILABLE.withDescription("the compute node is no longer accepting queries"));
       ended(this);
     }
 
     void stopForClose() {
       closing = true;
-      stopper.stop(new WeirException(ErrorCode.UNAVAILABLE, "the node is stopping"));
+      stopper.stop(new WeirException(ErrorCode.UNAVAILABLE, "the compute node is shutting down"));
     }
 
     void live() {
@@ -230,7 +238,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
         execute();
         events.end(RunEvent.newBuilder().setDone(done()).build());
       } catch (Throwable e) {
-        // Whatever it is, the query must end and the process must live.
+        // Catch everything: the query must finish and the process must survive.
         fail(e);
       } finally {
         if (telling != null) {
@@ -252,8 +260,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
 
     private void fail(Throwable e) {
       if (closing) {
-        // Another node runs it.
-        events.fail(Status.UNAVAILABLE.withDescription("the node is stopping"));
+        // UNAVAILABLE makes the gateway retry the query on another node.
+        events.fail(Status.UNAVAILABLE.withDescription("the compute node is shutting down"));
         return;
       }
       WeirException reason = stopper.reason();
@@ -270,8 +278,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       LOG.error("query.defect query=" + task.getQueryId(), e);
       return new WeirException(
           e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,
-          "the query failed inside of Weir: " + e.getClass().getSimpleName(),
-          "The compute node's log has the details under query " + task.getQueryId() + ".");
+          "the query failed with an internal error: " + e.getClass().getSimpleName(),
+          "Search the compute node's log for query " + task.getQueryId() + ".");
     }
 
     private void execute() throws Exception {

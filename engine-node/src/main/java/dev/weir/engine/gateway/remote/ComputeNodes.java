@@ -22,19 +22,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The compute nodes of one cluster, as meta lists them and as calls find them. Thread-safe. */
+/**
+ * Tracks the compute nodes of one cluster, based on the meta service's list and on failed calls.
+ * Thread-safe.
+ */
 final class ComputeNodes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ComputeNodes.class);
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long META_MILLIS = 2_000;
 
-  /** A node and what this gateway has on it. Changed under the lock of the nodes. */
+  /** This gateway's state for one node. Guarded by the enclosing instance's lock. */
   private static final class Known {
     private final ManagedChannel channel;
     private ComputeNode said;
     private int running;
 
-    /** What it had said last when a call found it gone; believed again when it says more. */
+    /**
+     * The node's last lease renewal time when a call found it unreachable. The node counts as alive
+     * again after a later renewal.
+     */
     private long lostAtMillis;
 
     Known(ManagedChannel channel, ComputeNode said) {
@@ -51,7 +57,7 @@ final class ComputeNodes implements AutoCloseable {
     }
   }
 
-  /** A query's place on a node, until it is closed. */
+  /** The assignment of a query to a node. Counts toward the node's load until closed. */
   final class Place implements AutoCloseable {
     private final String node;
     private final Known known;
@@ -67,7 +73,7 @@ final class ComputeNodes implements AutoCloseable {
       return node;
     }
 
-    /** The node that is most likely to have files of the query which this one lacks. */
+    /** Returns the peer most likely to have cached the query's files that this node lacks. */
     @Nullable Neighbour neighbour() {
       return neighbour;
     }
@@ -76,7 +82,7 @@ final class ComputeNodes implements AutoCloseable {
       return ComputeServiceGrpc.newBlockingStub(known.channel).withInterceptors(token.onCalls());
     }
 
-    /** A call found the node gone, or leaving. */
+    /** Marks the node as lost after a call found it unreachable or shutting down. */
     void lost() {
       synchronized (ComputeNodes.this) {
         known.lostAtMillis = known.said.getRenewedEpochMillis();
@@ -110,12 +116,12 @@ final class ComputeNodes implements AutoCloseable {
     this.token = access.token();
   }
 
-  /** Nodes that take queries, as far as is known. Never blocks. */
+  /** Returns the last known number of nodes that accept queries. Never blocks. */
   int accepting() {
     return accepting;
   }
 
-  /** Asks meta, unless somebody has a moment ago. */
+  /** Reloads the node list from the meta service unless it was loaded within the last second. */
   void refreshIfOld() {
     if (System.nanoTime() - refreshedNanos >= FRESH_NANOS) {
       refreshing.lock();
@@ -129,7 +135,7 @@ final class ComputeNodes implements AutoCloseable {
     }
   }
 
-  /** Asks meta. */
+  /** Reloads the node list from the meta service. */
   void refresh() {
     refreshing.lock();
     try {
@@ -147,7 +153,8 @@ final class ComputeNodes implements AutoCloseable {
               .getNodesList();
       take(listed);
     } catch (StatusRuntimeException e) {
-      // Nodes that were there a moment ago most likely are; calls find out.
+      // Keep the previous list: those nodes are probably still up, and calls detect any that are
+      // not.
       LOG.warn("compute.list cluster=" + cluster + " status=" + e.getStatus());
     } finally {
       refreshedNanos = System.nanoTime();
@@ -170,7 +177,7 @@ final class ComputeNodes implements AutoCloseable {
         known.said = said;
       }
     }
-    // Queries that are on them go on to their ends.
+    // A graceful channel shutdown lets the queries on removed nodes finish.
     gone.forEach(id -> nodes.remove(id).channel.shutdown());
     count();
   }
@@ -180,9 +187,9 @@ final class ComputeNodes implements AutoCloseable {
   }
 
   /**
-   * A place for a query; null when no node takes any.
+   * Assigns a query to a node. Returns null if no node accepts queries.
    *
-   * @param key equal for queries that read the same tables
+   * @param key placement key, equal for queries that read the same tables
    */
   synchronized @Nullable Place choose(String key) {
     Map<String, ComputeNode> accepting = Placement.bySeat(said(Known::accepts));
@@ -198,7 +205,7 @@ final class ComputeNodes implements AutoCloseable {
     return new Place(id, known, neighbour(key, name));
   }
 
-  /** One that takes no more queries still has what it has. */
+  /** Chooses the peer among all live nodes, because a draining node still has its cached files. */
   private @Nullable Neighbour neighbour(String key, String chosen) {
     Map<String, ComputeNode> living = Placement.bySeat(said(Known::lives));
     return Placement.neighbour(key, living.keySet(), chosen)
@@ -217,7 +224,9 @@ final class ComputeNodes implements AutoCloseable {
     return nodes.values().stream().filter(which).map(known -> known.said).toList();
   }
 
-  /** Queries of this gateway by node, for tests and the status page. */
+  /**
+   * Returns the number of this gateway's running queries per node, for tests and the status page.
+   */
   synchronized Map<String, Integer> running() {
     Map<String, Integer> running = new LinkedHashMap<>();
     nodes.forEach((id, known) -> running.put(id, known.running));
