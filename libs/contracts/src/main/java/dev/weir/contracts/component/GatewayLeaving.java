@@ -9,8 +9,9 @@ import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 
 /**
- * The answer of a gateway that is about to stop to a new query: it did nothing, the caller asks
- * another gateway. A gRPC status UNAVAILABLE with the trailer {@code weir-leaving}. Pure.
+ * The response with which a terminating gateway rejects a new query: gRPC status UNAVAILABLE with
+ * the trailer {@code weir-leaving}. The query was not started, so the caller can retry on another
+ * gateway. Stateless.
  */
 public final class GatewayLeaving {
   private static final Metadata.Key<String> LEAVING =
@@ -18,17 +19,17 @@ public final class GatewayLeaving {
 
   private GatewayLeaving() {}
 
-  /** What the gateway answers with. */
+  /** Returns the status with which the gateway rejects a query. */
   public static StatusRuntimeException refusal() {
     StatusRuntimeException refusal =
         MetaErrors.toStatus(
             new WeirException(
-                ErrorCode.UNAVAILABLE, "the gateway is about to stop", "Try again in a moment."));
+                ErrorCode.UNAVAILABLE, "the gateway is shutting down", "Try again shortly."));
     Objects.requireNonNull(refusal.getTrailers()).put(LEAVING, "true");
     return refusal;
   }
 
-  /** Whether a call failed with this answer. */
+  /** Returns whether a call failed because the gateway is shutting down. */
   public static boolean isMeantBy(StatusException failure) {
     Metadata trailers = failure.getTrailers();
     return trailers != null && trailers.containsKey(LEAVING);

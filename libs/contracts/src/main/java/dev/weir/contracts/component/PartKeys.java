@@ -12,14 +12,15 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the one identity that there is, at either end of a connection. It can be another one from
- * one moment to the next: connections that are there go on, new ones see the new one. Thread-safe.
+ * A key manager that presents the component's TLS identity, as client or server. The identity can
+ * be rotated at any time: existing connections are unaffected and new ones use the new identity.
+ * Thread-safe.
  */
 public final class PartKeys extends X509ExtendedKeyManager {
   private final Supplier<? extends @Nullable TlsIdentity> identity;
   private final AtomicReference<@Nullable Shown> shown = new AtomicReference<>();
 
-  /** What is shown, and what was before, which handshakes that have begun may still ask for. */
+  /** The current identity and the previous one, which handshakes in progress may still request. */
   private record Shown(TlsIdentity now, @Nullable TlsIdentity before) {
 
     @Nullable TlsIdentity find(@Nullable String alias) {
@@ -31,7 +32,10 @@ public final class PartKeys extends X509ExtendedKeyManager {
   }
 
   /**
-   * @param identity asked for with each handshake, which fails while it is null; must not wait
+   * Creates a key manager.
+   *
+   * @param identity called for each handshake and must not block; the handshake fails if it returns
+   *     null
    */
   public PartKeys(Supplier<? extends @Nullable TlsIdentity> identity) {
     this.identity = identity;
@@ -53,7 +57,7 @@ public final class PartKeys extends X509ExtendedKeyManager {
     return nameOf(old.now()).equals(nameOf(now)) ? old : new Shown(now, old.now());
   }
 
-  /** The name of the identity as it is now; null when its key is of another kind. */
+  /** Returns the alias of the current identity, or null if its key has none of the given types. */
   private @Nullable String alias(String... keyTypes) {
     Shown found = look();
     return found != null && Arrays.asList(keyTypes).contains(found.now().key().getAlgorithm())

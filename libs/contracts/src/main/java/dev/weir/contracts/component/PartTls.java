@@ -16,23 +16,28 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS between the parts of one warehouse, both ends of which show a certificate of its authority.
- * The identity is asked for with each handshake, so that it can be another one from then on;
- * connections that are there go on. Thread-safe.
+ * Mutual TLS between the components of a warehouse, with certificates issued by the warehouse's CA.
+ * The identity is fetched for each handshake, so it can be rotated without affecting existing
+ * connections. Thread-safe.
  */
 public final class PartTls {
   private final PartKeys keys;
   private final PartTrust trust;
 
   /**
-   * @param identity asked for with each handshake, on whatever thread; must not wait
+   * Creates the TLS settings.
+   *
+   * @param identity called for each handshake, on any thread; must not block
    */
   public PartTls(Supplier<TlsIdentity> identity) {
     this.keys = new PartKeys(identity);
     this.trust = new PartTrust(identity);
   }
 
-  /** For servers: TLS that asks callers for a certificate, or plaintext where there is no TLS. */
+  /**
+   * Returns server credentials that require a client certificate, or plaintext if {@code tls} is
+   * null.
+   */
   public static ServerCredentials ofServer(@Nullable PartTls tls) {
     return tls == null
         ? InsecureServerCredentials.create()
@@ -43,31 +48,31 @@ public final class PartTls {
             .build();
   }
 
-  /** For clients: TLS that shows a certificate, or plaintext where there is no TLS. */
+  /** Returns client credentials that present a certificate, or plaintext if {@code tls} is null. */
   public static ChannelCredentials ofClient(@Nullable PartTls tls) {
     return tls == null
         ? InsecureChannelCredentials.create()
         : TlsChannelCredentials.newBuilder().keyManager(tls.keys).trustManager(tls.trust).build();
   }
 
-  /** What the other end is shown. */
+  /** Returns the key manager that presents this component's certificate. */
   public X509ExtendedKeyManager keys() {
     return keys;
   }
 
-  /** What the other end has to show. */
+  /** Returns the trust manager that verifies the peer's certificate. */
   public X509ExtendedTrustManager trust() {
     return trust;
   }
 
-  /** For clients that are not of gRPC. */
+  /** Returns an SSL context for clients other than gRPC. */
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JVM has no TLS", e);
+      throw new IllegalStateException("this JVM does not support TLS", e);
     }
   }
 }

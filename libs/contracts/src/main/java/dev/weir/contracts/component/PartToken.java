@@ -18,8 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * The secret that the parts of one warehouse share. Services between parts believe their callers
- * for whom they ask, so they take calls only of those who know it. Immutable; never printed.
+ * The secret shared by the components of a warehouse. Internal services trust the principal that a
+ * caller names in a request, so they accept only callers that present this token. Immutable; never
+ * logged.
  */
 public final class PartToken {
   /** The HTTP header with which a component marks the catalog requests that it makes for users. */
@@ -37,16 +38,19 @@ public final class PartToken {
   }
 
   /**
-   * @param token at least 32 characters, around which white space is left out
-   * @throws WeirException INVALID_CONFIGURATION when it is shorter
+   * Creates a token.
+   *
+   * @param token at least 32 characters after surrounding whitespace is removed
+   * @throws WeirException INVALID_CONFIGURATION if it is shorter
    */
   public static PartToken of(String token) {
     String trimmed = token.strip();
     if (trimmed.length() < LENGTH_MIN) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "the token of the parts is shorter than " + LENGTH_MIN + " characters",
-          "Make a random one, the same for all parts of a warehouse.");
+          "the component token is shorter than " + LENGTH_MIN + " characters",
+          "Generate a random token and give the same token to all components of the "
+              + "warehouse.");
     }
     return new PartToken(trimmed);
   }
@@ -56,13 +60,15 @@ public final class PartToken {
     return header;
   }
 
-  /** Whether an {@code authorization} header proves it. Takes as long for every wrong one. */
+  /**
+   * Returns whether an {@code authorization} header carries this token. Compares in constant time.
+   */
   public boolean isProvedBy(String authorization) {
     return MessageDigest.isEqual(
         header.getBytes(StandardCharsets.UTF_8), authorization.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Shows it with every call of a client. */
+  /** Returns an interceptor that adds the token to every client call. */
   public ClientInterceptor onCalls() {
     return new ClientInterceptor() {
       @Override
@@ -79,7 +85,7 @@ public final class PartToken {
     };
   }
 
-  /** Refuses calls that do not show it, with UNAUTHENTICATED. */
+  /** Returns an interceptor that rejects calls without the token as UNAUTHENTICATED. */
   public ServerInterceptor onServer() {
     return new ServerInterceptor() {
       @Override
@@ -93,8 +99,8 @@ public final class PartToken {
             MetaErrors.toStatus(
                 new WeirException(
                     ErrorCode.UNAUTHENTICATED,
-                    "the call does not come from a part of this warehouse",
-                    "Parts show the token that they share."));
+                    "the caller is not a component of this warehouse",
+                    "Send the warehouse's component token with the call."));
         Metadata trailers = refused.getTrailers();
         call.close(refused.getStatus(), trailers == null ? new Metadata() : trailers);
         return new ServerCall.Listener<>() {};
@@ -102,9 +108,9 @@ public final class PartToken {
     };
   }
 
-  /** Without the token: objects are printed. */
+  /** Omits the token, because objects may be logged. */
   @Override
   public String toString() {
-    return "PartToken";
+    return "ComponentToken";
   }
 }

@@ -15,12 +15,15 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Believes the authorities of an identity, as they are at each handshake. Thread-safe. */
+/**
+ * A trust manager that trusts the CAs of a TLS identity, which it fetches again for each handshake.
+ * Thread-safe.
+ */
 final class PartTrust extends X509ExtendedTrustManager {
   private final Supplier<TlsIdentity> identity;
   private final AtomicReference<@Nullable Believed> believed = new AtomicReference<>();
 
-  /** The JDK's own checks, of names too, against those authorities. */
+  /** The JDK's trust manager for a list of CAs. It also verifies host names. */
   private record Believed(List<X509Certificate> authorities, X509ExtendedTrustManager checks) {}
 
   PartTrust(Supplier<TlsIdentity> identity) {
@@ -52,9 +55,9 @@ final class PartTrust extends X509ExtendedTrustManager {
           return checks;
         }
       }
-      throw new CertificateException("this JVM checks no certificates");
+      throw new CertificateException("this JVM has no X.509 trust manager");
     } catch (IOException | GeneralSecurityException e) {
-      throw new CertificateException("the authorities cannot be used", e);
+      throw new CertificateException("cannot load the CA certificates", e);
     }
   }
 
@@ -93,8 +96,8 @@ final class PartTrust extends X509ExtendedTrustManager {
   }
 
   /**
-   * None: they would only tell the other end which of its certificates to show, and a part has one.
-   * Some servers read them once, and would go on telling of authorities that have ended.
+   * Returns no issuers. They only help a peer choose among several certificates, and a component
+   * has just one. Some servers also read the list only once and would keep advertising retired CAs.
    */
   @Override
   public X509Certificate[] getAcceptedIssuers() {

@@ -12,14 +12,14 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The certificates by which a server has to prove itself. */
+/** Loads the CA certificates that a server's TLS certificate is verified against. */
 public final class Authorities {
   private Authorities() {}
 
   /**
-   * Reads a file of PEM.
+   * Reads CA certificates from a PEM file.
    *
-   * @throws WeirException INVALID_CONFIGURATION
+   * @throws WeirException INVALID_CONFIGURATION if the file cannot be read or parsed
    */
   public static TrustManagerFactory read(Path file) {
     try (InputStream text = Files.newInputStream(file)) {
@@ -37,8 +37,8 @@ public final class Authorities {
     } catch (IOException | GeneralSecurityException e) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          file + " has no certificates that can be read: " + e.getMessage(),
-          "Write the certificate of the server's authority into it, as PEM.",
+          file + " contains no readable certificates: " + e.getMessage(),
+          "Write the server's CA certificate to this file in PEM format.",
           e);
     }
   }

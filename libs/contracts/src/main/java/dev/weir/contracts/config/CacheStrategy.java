@@ -1,11 +1,11 @@
 package dev.weir.contracts.config;
 
-/** What a compute node brings to its disk before a query reads it. */
+/** Specifies which data a compute node prefetches to its disk cache. */
 public enum CacheStrategy {
-  /** Nothing: each query brings the columns that it reads. */
+  /** No prefetching: each query fetches the columns that it reads. */
   LOAD_ON_DEMAND,
-  /** The footers of data files. */
+  /** Prefetches the Parquet footers of data files. */
   LOAD_INDEXES,
-  /** All of the tables whose queries come to the node. */
+  /** Prefetches all data of the tables that are queried on the node. */
   LOAD_ALL
 }

@@ -4,17 +4,17 @@ import dev.weir.contracts.component.PartTls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a compute node beside those of its engine.
+ * Settings of a compute node, in addition to its {@link EngineConfig}.
  *
- * @param nodeId unique among all nodes that ever were; one that starts again has another
- * @param address of this node as gateways reach it
- * @param listenHost that the door for gateways listens on
- * @param port that it listens on, and that gateways reach it by; 0: any free one
- * @param renewMillis between two renewals of the lease
- * @param leaseMillis how long the node is believed to live after a renewal
- * @param drainMillisMax how long closing waits for queries that run
- * @param cache what is brought to its disk before a query reads it
- * @param tls of the door and of those who come in it; null: plaintext
+ * @param nodeId unique ID of the node; never reused, so a restarted node has a new ID
+ * @param address address at which gateways reach the node
+ * @param listenHost interface that the server for gateways binds to
+ * @param port port of that server; 0 for any free port
+ * @param renewMillis interval between lease renewals
+ * @param leaseMillis how long the node is considered alive after a renewal
+ * @param drainMillisMax how long shutdown waits for running queries
+ * @param cache which data is prefetched to the disk cache
+ * @param tls mutual TLS for connections from gateways; null for plaintext
  */
 public record ComputeConfig(
     String nodeId,
@@ -30,7 +30,7 @@ public record ComputeConfig(
   private static final int LEASE_MILLIS = 10_000;
   private static final long DRAIN_MILLIS_MAX = 60_000;
 
-  /** A node in a pod of its own, reached at the usual port. */
+  /** Returns the settings for a node that runs in its own pod and listens on the standard port. */
   public static ComputeConfig defaults(
       String nodeId, String address, CacheStrategy cache, @Nullable PartTls tls) {
     return new ComputeConfig(

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the metadata database is.
+ * Connection settings of the metadata database.
  *
- * @param url of JDBC: H2 on the laptop, PostgreSQL in a cluster
- * @param user null: none is sent
- * @param password null: none is sent
- * @param authorities file with the certificates by which the server has to prove itself; null: as
- *     the URL says
- * @param connectionsMax of the pool, at least 1
+ * @param url JDBC URL: H2 in standalone mode, PostgreSQL in a cluster
+ * @param user user name; null to send none
+ * @param password password; null to send none
+ * @param authorities PEM file of the CAs that verify the server; null to use the TLS settings of
+ *     the URL
+ * @param connectionsMax size of the connection pool, at least 1
  */
 public record DatabaseConfig(
     String url,
@@ -20,13 +20,15 @@ public record DatabaseConfig(
     @Nullable Path authorities,
     int connectionsMax) {
 
-  /** What {@link #connectionsMax} is when nothing else is said. */
   public static final int CONNECTIONS_MAX_DEFAULT = 16;
 
   /**
-   * The laptop's database, on disk in {@code folder}, for one process at a time. A commit is
-   * written before it is acknowledged, so that a killed process loses none. {@code async:} is how
-   * its file stays open under a thread that is interrupted, as those of stopped queries are.
+   * Returns the settings for the embedded H2 database of standalone mode, stored in {@code folder}.
+   * Only one process can open it at a time.
+   *
+   * <p>Commits are written before they are acknowledged, so a killed process loses none. The {@code
+   * async:} prefix keeps the file open when a thread is interrupted, which happens when a query is
+   * cancelled.
    */
   public static DatabaseConfig onDisk(Path folder) {
     return new DatabaseConfig(
@@ -39,7 +41,7 @@ public record DatabaseConfig(
         CONNECTIONS_MAX_DEFAULT);
   }
 
-  /** Without the password: records are printed. */
+  /** Omits the password, because records may be logged. */
   @Override
   public String toString() {
     return "DatabaseConfig[url=" + url + ", user=" + user + "]";

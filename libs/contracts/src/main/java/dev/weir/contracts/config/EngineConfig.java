@@ -12,20 +12,22 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of an engine node. Every limit of the node is here, under a name.
+ * Settings of an engine node, including all of its limits.
  *
  * @param cluster name of the ComputeCluster that the node belongs to
- * @param stagingFolder files in the making; the SQL engine of Weir's own code may read and write it
- * @param spillFolder what does not fit in memory; wiped at every start
- * @param resultFolder results that do not fit in memory; wiped at every start
- * @param cacheFolder what was read of data files of a store that is not a folder of this machine,
- *     and what is hot of any, which is wiped at every start
- * @param secretsFolder as {@link SecretFolder} reads it: names and passwords of databases outside
- * @param sqlEngine limits of the SQL engine
- * @param admission how many queries, and for how long
- * @param statement limits of one statement
- * @param result limits of one result
- * @param caches sizes of the caches
+ * @param stagingFolder directory for files that are being written; Weir's internal SQL sessions may
+ *     read and write it
+ * @param spillFolder directory for query data that does not fit in memory; wiped at startup
+ * @param resultFolder directory for results that do not fit in memory; wiped at startup
+ * @param cacheFolder directory for data files cached from a remote object store, and for the hot
+ *     tier, which is wiped at startup
+ * @param secretsFolder directory with the credentials of external databases, in the layout of
+ *     {@link SecretFolder}
+ * @param sqlEngine resource limits of the SQL engine
+ * @param admission concurrency, queue and time limits
+ * @param statement limits per statement
+ * @param result limits on stored results
+ * @param caches cache sizes
  */
 public record EngineConfig(
     String cluster,
@@ -41,39 +43,51 @@ public record EngineConfig(
     Caches caches) {
 
   /**
-   * @param threads of all queries together
-   * @param memoryBytesMax of all queries together; beyond it they spill
-   * @param spillBytesMax in the spill folder; beyond it a query fails with OUT_OF_MEMORY
+   * Resource limits of the SQL engine, shared by all queries.
+   *
+   * @param threads number of worker threads
+   * @param memoryBytesMax memory limit, beyond which queries spill to disk
+   * @param spillBytesMax size limit of the spill directory, beyond which a query fails with
+   *     OUT_OF_MEMORY
    */
   public record SqlEngine(int threads, long memoryBytesMax, long spillBytesMax) {}
 
   /**
-   * @param runningMax queries that run at once
-   * @param queuedMax queries that wait; one more is refused with QUEUE_FULL
-   * @param timeoutMillisMax from submission; a request may ask for less
+   * Limits of admission control.
+   *
+   * @param runningMax maximum number of concurrent queries
+   * @param queuedMax maximum number of queued queries; further queries fail with QUEUE_FULL
+   * @param timeoutMillisMax query timeout, measured from submission; a request may specify a
+   *     shorter one
    */
   public record Admission(int runningMax, int queuedMax, long timeoutMillisMax) {
     /**
-     * The default of the process, and of a ComputeCluster's {@code spec.limits.statementTimeout}.
+     * Default timeout of the process and of a ComputeCluster's {@code
+     * spec.limits.statementTimeout}.
      */
     public static final long TIMEOUT_MILLIS_DEFAULT = 600_000;
   }
 
   /**
-   * @param bytesMax of its text in UTF-8; checked before anything reads it
-   * @param columnsMax of its result
-   * @param tablesMax that it reads, those behind views included
-   * @param viewDepthMax views in views
+   * Limits per statement.
+   *
+   * @param bytesMax maximum size of the SQL text in UTF-8; checked before parsing
+   * @param columnsMax maximum number of result columns
+   * @param tablesMax maximum number of tables read, including those read through views
+   * @param viewDepthMax maximum nesting depth of views
    */
   public record Statement(int bytesMax, int columnsMax, int tablesMax, int viewDepthMax) {}
 
   /**
-   * @param rowsMax of a result that is kept; 0: no limit but the bytes
-   * @param bytesMax of one result that is kept; beyond it RESULT_TOO_LARGE
-   * @param memoryBytesMax of one result in memory; larger ones go to the result folder
-   * @param diskBytesMax of all kept results; beyond it the oldest expire
-   * @param keepMillis how long a result can be fetched after the query ended
-   * @param keptMax how many ended queries can be asked about with their result
+   * Limits on stored results.
+   *
+   * @param rowsMax maximum number of rows per result; 0 to limit only the size
+   * @param bytesMax maximum size per result, beyond which the query fails with RESULT_TOO_LARGE
+   * @param memoryBytesMax maximum size of a result held in memory; larger results are written to
+   *     the result directory
+   * @param diskBytesMax maximum total size of stored results, beyond which the oldest expire
+   * @param keepMillis how long a result can be fetched after the query finished
+   * @param keptMax maximum number of finished queries whose status and result are retained
    */
   public record Result(
       long rowsMax,
@@ -84,22 +98,24 @@ public record EngineConfig(
       int keptMax) {}
 
   /**
-   * @param resultBytesMax of the result cache
-   * @param resultEntryBytesMax a larger result is not cached
-   * @param sharedResultBytesMax of results in the object store, which gateways share and find again
-   *     when they start; 0: there are none
-   * @param statementBytesMax parsed statements, by the size of their syntax trees
-   * @param metadataBytesMax Iceberg metadata files, by their size as JSON
-   * @param manifestFilesMax entries of Iceberg manifests, one a data file
-   * @param footersMax Parquet footers, one a data file
-   * @param viewSetsMax sets of views that the SQL engine keeps for statements that come again
-   * @param fileBytesMax of what is kept of data files in the cache folder; also the limit of what
-   *     one statement reads, when the store is not a folder of this machine
-   * @param fileFetchesMax requests to such a store at once
-   * @param hotBytesMax of columns that keep being read, in the SQL engine's own format; 0: there
-   *     are none
-   * @param diskFreeShare of the disk with the cache folder, which data files and hot columns leave
-   *     free; 0: nothing
+   * Cache sizes.
+   *
+   * @param resultBytesMax total size of the result cache
+   * @param resultEntryBytesMax size of the largest result that is cached
+   * @param sharedResultBytesMax total size of results cached in the object store, which gateways
+   *     share and which survive restarts; 0 disables this cache
+   * @param statementBytesMax total size of the syntax trees of cached statements
+   * @param metadataBytesMax total JSON size of cached Iceberg metadata files
+   * @param manifestFilesMax number of cached Iceberg manifest entries, one per data file
+   * @param footersMax number of cached Parquet footers, one per data file
+   * @param viewSetsMax number of view sets that the SQL engine retains for repeated statements
+   * @param fileBytesMax total size of data files in the disk cache; with a remote object store,
+   *     also the most that one statement can read
+   * @param fileFetchesMax maximum number of concurrent requests to a remote object store
+   * @param hotBytesMax total size of the hot tier, which holds frequently read columns in the SQL
+   *     engine's native format; 0 disables it
+   * @param diskFreeShare fraction of the cache disk that cached data files and the hot tier leave
+   *     free; 0 reserves no space
    */
   public record Caches(
       long resultBytesMax,
@@ -115,22 +131,21 @@ public record EngineConfig(
       long hotBytesMax,
       double diskFreeShare) {
 
-    /** How much of the room on a node's disk is for columns that keep being read. */
+    /** Fraction of a node's disk budget that goes to the hot tier. */
     private static final double HOT_SHARE = 0.4;
 
-    /** More than the 15 % below which Kubernetes evicts pods. */
+    /** Fraction of the disk to leave free. Kubernetes evicts pods when less than 15% is free. */
     private static final double FREE_SHARE = 0.2;
 
     /**
-     * The same with so much room for data files and what is hot of them, on a disk that others use
-     * as well.
+     * Returns a copy that splits {@code bytes} between cached data files and the hot tier, and
+     * leaves space free for other users of the disk.
      */
     public Caches withDiskBytesMax(long bytes) {
       long hot = (long) (HOT_SHARE * bytes);
       return withFileBytesMax(bytes - hot).withHotBytesMax(hot).withDiskFreeShare(FREE_SHARE);
     }
 
-    /** The same with another share of the disk left free. */
     public Caches withDiskFreeShare(double share) {
       return new Caches(
           resultBytesMax,
@@ -147,7 +162,6 @@ public record EngineConfig(
           share);
     }
 
-    /** The same with room for more or fewer data files. */
     public Caches withFileBytesMax(long bytes) {
       return new Caches(
           resultBytesMax,
@@ -164,7 +178,6 @@ public record EngineConfig(
           diskFreeShare);
     }
 
-    /** The same with room for more or fewer columns that keep being read. */
     public Caches withHotBytesMax(long bytes) {
       return new Caches(
           resultBytesMax,
@@ -184,26 +197,26 @@ public record EngineConfig(
 
   private static final long MIB = 1L << 20;
 
-  /** Where columns are that keep being read: in the cache folder. */
+  /** Returns the directory of the hot tier. */
   public Path hotFolder() {
     return cacheFolder.resolve("hot");
   }
 
-  /** Where it is written down which rows of data files are deleted: in the cache folder. */
+  /** Returns the directory that records which rows of data files are deleted. */
   public Path deletesFolder() {
     return cacheFolder.resolve("deleted");
   }
 
   /**
-   * Where data files are read from while the cache folder cannot be written: in memory, on systems
-   * that have such a folder.
+   * Returns the in-memory directory that holds data files while the cache directory is not
+   * writable. Usable only on systems that have {@code /dev/shm}.
    */
   public Path spareFolder() {
     String name = UUID.nameUUIDFromBytes(cacheFolder.toString().getBytes(UTF_8)).toString();
     return Path.of("/dev/shm", "weir-" + name);
   }
 
-  /** What a node of that many threads and that much memory uses when nothing else is said. */
+  /** Returns the default settings for a node with the given thread count and memory limit. */
   public static EngineConfig defaults(Path folder, int threads, long memoryBytesMax) {
     return new EngineConfig(
         "default",
@@ -231,7 +244,6 @@ public record EngineConfig(
             0));
   }
 
-  /** The same for another ComputeCluster. */
   public EngineConfig withCluster(String name) {
     return new EngineConfig(
         name,
@@ -248,9 +260,9 @@ public record EngineConfig(
   }
 
   /**
-   * The same with secrets from another folder.
+   * Returns a copy that reads secrets from another directory.
    *
-   * @param folder null or blank: as it is
+   * @param folder the directory; null or blank to keep the current one
    */
   public EngineConfig withSecretsFolder(@Nullable String folder) {
     return folder == null || folder.isBlank()
@@ -269,7 +281,6 @@ public record EngineConfig(
             caches);
   }
 
-  /** The same with other limits of how many queries. */
   public EngineConfig withAdmission(Admission limits) {
     return new EngineConfig(
         cluster,
@@ -286,10 +297,11 @@ public record EngineConfig(
   }
 
   /**
-   * The same with another longest time for a statement.
+   * Returns a copy with another statement timeout.
    *
-   * @param text such as {@code 90s}, {@code 30m} or {@code 1h30m}; null or blank: as it is
-   * @throws WeirException INVALID_CONFIGURATION
+   * @param text a duration such as {@code 90s}, {@code 30m} or {@code 1h30m}; null or blank to keep
+   *     the current timeout
+   * @throws WeirException INVALID_CONFIGURATION if the text is not a positive duration
    */
   public EngineConfig withStatementTimeout(@Nullable String text) {
     if (text == null || text.isBlank()) {
@@ -304,14 +316,13 @@ public record EngineConfig(
     if (longest.toMillis() <= 0) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          PodEnvironment.STATEMENT_TIMEOUT + " is '" + text + "', which is no length of time",
-          "Write it as 90s, 30m or 1h30m.");
+          PodEnvironment.STATEMENT_TIMEOUT + " is '" + text + "', which is not a valid duration",
+          "Use a positive duration such as 90s, 30m or 1h30m.");
     }
     return withAdmission(
         new Admission(admission.runningMax(), admission.queuedMax(), longest.toMillis()));
   }
 
-  /** The same with other caches. */
   public EngineConfig withCaches(Caches sizes) {
     return new EngineConfig(
         cluster,

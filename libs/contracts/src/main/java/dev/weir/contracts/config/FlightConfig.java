@@ -1,15 +1,15 @@
 package dev.weir.contracts.config;
 
 /**
- * The Flight SQL door of an engine node.
+ * Settings of an engine node's Flight SQL server.
  *
  * @param host address to listen on
- * @param port to listen on; 0: any free one
- * @param streamsMax results that are sent at once; one more is refused
- * @param preparedMaxPerPrincipal prepared statements that one principal may hold open
- * @param preparedIdleMillis after which a prepared statement that nobody uses is closed
- * @param stalledMillisMax how long a client may take none of a result before its query is cancelled
- * @param messageBytesMax of one message of a client: a statement, or a batch of parameters
+ * @param port port to listen on; 0 for any free port
+ * @param streamsMax maximum number of concurrent result streams; further streams are rejected
+ * @param preparedMaxPerPrincipal maximum number of open prepared statements per principal
+ * @param preparedIdleMillis idle time after which a prepared statement is closed
+ * @param stalledMillisMax how long a client may stop reading a result before its query is cancelled
+ * @param messageBytesMax maximum size of a client message (a statement or a batch of parameters)
  */
 public record FlightConfig(
     String host,
@@ -20,12 +20,11 @@ public record FlightConfig(
     long stalledMillisMax,
     int messageBytesMax) {
 
-  /** What suits a laptop, on the loopback address. */
+  /** Returns the defaults for standalone mode, which listen on the loopback address. */
   public static FlightConfig defaults(int port) {
     return new FlightConfig("127.0.0.1", port, 200, 1_000, 3_600_000, 600_000, 64 << 20);
   }
 
-  /** The same on another interface. */
   public FlightConfig withHost(String other) {
     return new FlightConfig(
         other,

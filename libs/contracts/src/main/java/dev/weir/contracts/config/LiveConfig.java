@@ -1,18 +1,20 @@
 package dev.weir.contracts.config;
 
 /**
- * What live sockets may use.
+ * Limits on the WebSocket connections that deliver live updates.
  *
- * @param socketsMax open at once, of all users; one more is refused
- * @param socketsOfUserMax open at once of one user
- * @param messagesWaitingMax of one socket that are not answered yet; one more closes it
- * @param pingEveryMillis after so much silence a client is asked for a sign of life, and closed
- *     after three times as much
+ * @param socketsMax maximum number of open sockets across all users; further connections are
+ *     rejected
+ * @param socketsOfUserMax maximum number of open sockets per user
+ * @param messagesWaitingMax maximum number of pending messages per socket; the socket is closed
+ *     when it is exceeded
+ * @param pingEveryMillis idle time after which a client is pinged; the socket is closed after three
+ *     times as long
  */
 public record LiveConfig(
     int socketsMax, int socketsOfUserMax, int messagesWaitingMax, long pingEveryMillis) {
 
-  /** What it is when nothing else is said. */
+  /** Returns the default limits. */
   public static LiveConfig standard() {
     return new LiveConfig(1_000, 20, 64, 30_000);
   }

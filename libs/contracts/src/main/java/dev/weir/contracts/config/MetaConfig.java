@@ -7,27 +7,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one node of the meta group is set up. Every node of a group has the same {@code
+ * Settings of one node of the meta Raft group. All nodes of a group must have the same {@code
  * warehouseFolder} and {@code bootstrap}.
  *
- * @param self this node; with port 0 its log is not listened on and the node stays alone
- * @param logHost address of the interface that its log is listened on, {@code 0.0.0.0} for all;
- *     null: that of {@code self}
- * @param founders the members with which the group begins, 1, 3 or 5; none: this node waits until a
- *     group takes it in. Only looked at while the node has no log of its own: who the members are
- *     afterwards stands in the log
- * @param dataFolder where this node keeps its log and state; used by one process at a time
- * @param warehouseFolder key prefix in the object store under which the tenants' tables live, no
- *     slash at either end
- * @param listen where the gRPC service listens; null: it is reached in process only. Its TLS is
- *     that of the log, too
- * @param snapshotEveryEntries log entries between two snapshots of the state; the log before a
- *     snapshot is deleted
- * @param writeTimeoutMillis how long a write may take, leader changes included
- * @param readTimeoutMillis as {@code writeTimeoutMillis} for a read
- * @param diskReserveBytes what changes leave free on the disk of {@code dataFolder}, so that the
- *     log of those under way always fits: a log that cannot be written stops the node; 0: nothing
- * @param bootstrap what is created when the group has no tenants yet
+ * @param self this node; with port 0 it opens no Raft listener and remains the only member
+ * @param logHost interface that the Raft server binds to, {@code 0.0.0.0} for all; null for the
+ *     host of {@code self}
+ * @param founders initial members of the group (1, 3 or 5); if empty, the node waits to be added to
+ *     an existing group. Read only while the node has no Raft log; afterwards the log defines the
+ *     membership
+ * @param dataFolder directory for the node's Raft log and state; used by one process at a time
+ * @param warehouseFolder object store key prefix of the tenants' tables, without a leading or
+ *     trailing slash
+ * @param listen address of the gRPC service; null to serve in-process calls only. Its TLS settings
+ *     also apply to Raft
+ * @param snapshotEveryEntries number of log entries between state snapshots; entries before a
+ *     snapshot are deleted
+ * @param writeTimeoutMillis timeout of a write, including leader elections
+ * @param readTimeoutMillis timeout of a read, including leader elections
+ * @param diskReserveBytes free space that writes must leave on the disk of {@code dataFolder}, so
+ *     that in-flight log entries always fit: a failed log write stops the node. 0 reserves no space
+ * @param bootstrap the tenant and administrator to create if the group has no tenants yet
  */
 public record MetaConfig(
     Peer self,
@@ -42,31 +42,29 @@ public record MetaConfig(
     long diskReserveBytes,
     Bootstrap bootstrap) {
 
-  /** What {@link #snapshotEveryEntries} is when nothing else is said. */
   public static final long SNAPSHOT_EVERY_ENTRIES_DEFAULT = 20_000;
 
-  /** What the timeouts are when nothing else is said: longer than a leader change takes. */
+  /** Default read and write timeout, chosen to outlast a leader election. */
   public static final long TIMEOUT_MILLIS_DEFAULT = 10_000;
 
-  /** What {@link #diskReserveBytes} is when nothing else is said: several segments of the log. */
+  /** Default disk reserve, enough for several Raft log segments. */
   public static final long DISK_RESERVE_BYTES_DEFAULT = 64L << 20;
 
-  /** A defensive copy of the list. */
   public MetaConfig {
     founders = List.copyOf(founders);
   }
 
-  /** TLS of everything that this node listens on; null: plaintext. */
+  /** Returns the TLS settings of all listeners of this node, or null for plaintext. */
   public @Nullable PartTls tls() {
     return listen == null ? null : listen.tls();
   }
 
-  /** Whether the group has one member and always will: nobody reaches its log. */
+  /** Returns whether this is a permanent single-member group, which has no Raft listener. */
   public boolean alone() {
     return self.port() == 0;
   }
 
-  /** A group of one without any listener, as the laptop has it. */
+  /** Returns the settings for standalone mode: a single-member group without listeners. */
   public static MetaConfig single(Path dataFolder, Bootstrap bootstrap) {
     Peer self = new Peer("meta-0", "127.0.0.1", 0);
     return new MetaConfig(
@@ -84,25 +82,25 @@ public record MetaConfig(
   }
 
   /**
-   * A member of the group.
+   * A member of the Raft group.
    *
-   * @param id unique in the group, never reused for another disk
-   * @param host name or address that the other members reach it by
-   * @param port of the log's own protocol, not of the gRPC service
+   * @param id unique within the group; never reused with a different disk
+   * @param host host name or address at which the other members reach it
+   * @param port the Raft port, not the port of the gRPC service
    */
   public record Peer(String id, String host, int port) {}
 
   /**
-   * An address to listen on. The service believes its callers for whom they ask, so anything but
-   * loopback needs a token.
+   * The listen address of the gRPC service. The service trusts the principal that a caller names in
+   * a request, so any address other than loopback requires a token.
    *
-   * @param host name or address of the interface
-   * @param port 0: any free one
-   * @param token that callers must show; null: whoever reaches the port is let in
-   * @param tls of both ends; null: plaintext
+   * @param host host name or address of the interface
+   * @param port 0 for any free port
+   * @param token the token that callers must present; null to accept every caller
+   * @param tls mutual TLS; null for plaintext
    */
   public record Listen(String host, int port, @Nullable PartToken token, @Nullable PartTls tls) {
-    /** Open to whoever reaches the port. */
+    /** Creates a plaintext listener without authentication. */
     public Listen(String host, int port) {
       this(host, port, null, null);
     }
@@ -114,8 +112,8 @@ public record MetaConfig(
    * @param tenant name of the tenant
    * @param principal name of the administrator
    * @param namespace the tenant's first namespace
-   * @param token the administrator's first token; null: one is made and handed out once. A node
-   *     that is not alone needs it set, the same on every node
+   * @param token the administrator's first token; null to generate a token, which is returned only
+   *     once. In a multi-node group it must be set to the same value on every node
    */
   public record Bootstrap(
       String tenant, String principal, String namespace, @Nullable String token) {
@@ -125,7 +123,7 @@ public record MetaConfig(
       return new Bootstrap("default", "admin", "default", token);
     }
 
-    /** Without the token: records are printed. */
+    /** Omits the token, because records may be logged. */
     @Override
     public String toString() {
       return "Bootstrap[tenant=" + tenant + ", principal=" + principal + "]";

@@ -16,15 +16,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Redis that carries jobs, locks and messages between web servers.
+ * Connection settings of the Redis that web servers use for jobs, locks and messages.
  *
- * @param servers where it is
+ * @param servers the servers and their topology
  * @param database number of the logical database
- * @param user null: the default one
- * @param password null: none is sent
- * @param authorities file with the certificates by which the server has to prove itself; null:
- *     those that the JDK trusts
- * @param prefix what its keys begin with, so that warehouses can share a Redis
+ * @param user user name; null for the default user
+ * @param password password; null to send none
+ * @param authorities PEM file of the CAs that verify the server; null for the JDK's trust store
+ * @param prefix prefix of all keys, so that warehouses can share a Redis
  */
 public record RedisConfig(
     RedisServers servers,
@@ -34,7 +33,6 @@ public record RedisConfig(
     @Nullable Path authorities,
     String prefix) {
 
-  /** What {@link #prefix} is when nothing else is said. */
   public static final String PREFIX_DEFAULT = "weir";
 
   private static final Pattern URL =
@@ -45,8 +43,8 @@ public record RedisConfig(
       Pattern.compile("/(?<master>[\\w.:-]+)" + PATH.pattern());
 
   /**
-   * Parses one of these URLs. Each may begin with {@code rediss} for TLS, and may have {@code
-   * [USER]:PASSWORD@} before its first host.
+   * Parses one of the following URL forms. Each may begin with {@code rediss} for TLS and may have
+   * {@code [USER]:PASSWORD@} before its first host.
    *
    * <ul>
    *   <li>{@code redis://HOST[:PORT][/DATABASE]}
@@ -54,8 +52,8 @@ public record RedisConfig(
    *   <li>{@code redis+cluster://HOST[:PORT],…}
    * </ul>
    *
-   * @throws WeirException INVALID_CONFIGURATION; it does not repeat the URL, which may have a
-   *     password in it
+   * @throws WeirException INVALID_CONFIGURATION; the message omits the URL, which may contain a
+   *     password
    */
   public static RedisConfig parse(String url) {
     Matcher parts = URL.matcher(url.strip());
@@ -114,17 +112,21 @@ public record RedisConfig(
   private static WeirException invalid() {
     return new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        PodEnvironment.REDIS_URL + " is no URL of a Redis",
-        "Write redis://HOST:6379[/DATABASE], redis+sentinel://HOST:26379,HOST:26379/MASTER_NAME or"
-            + " redis+cluster://HOST:6379,HOST:6379; begin with rediss for TLS.");
+        PodEnvironment.REDIS_URL + " is not a valid Redis URL",
+        "Use redis://HOST:6379[/DATABASE], "
+            + "redis+sentinel://HOST:26379,HOST:26379/MASTER_NAME or "
+            + "redis+cluster://HOST:6379,HOST:6379; begin with rediss for TLS.");
   }
 
-  /** The URL of the servers, without credentials. */
+  /** Returns the URL of the servers, without credentials. */
   public String address() {
     return servers.url();
   }
 
-  /** The same with what is not in the URL; what is empty or null stays. */
+  /**
+   * Returns a copy with the settings that are configured outside the URL. An empty or null argument
+   * keeps the current value.
+   */
   public RedisConfig with(
       String otherUser, String otherPassword, @Nullable Path otherAuthorities, String otherPrefix) {
     return new RedisConfig(
@@ -136,7 +138,7 @@ public record RedisConfig(
         otherPrefix.isEmpty() ? prefix : otherPrefix);
   }
 
-  /** Without the password: records are printed. */
+  /** Omits the password, because records may be logged. */
   @Override
   public String toString() {
     return "RedisConfig[address=" + address() + ", database=" + database + ", user=" + user + "]";

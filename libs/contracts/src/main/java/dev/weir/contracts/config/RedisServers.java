@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that a Redis URL names.
+ * The servers that a Redis URL specifies.
  *
- * @param topology how they are used
+ * @param topology the kind of deployment
  * @param tls whether connections use TLS
  * @param hosts {@code HOST:PORT} of the server, the Sentinels or the seed nodes; not empty
- * @param masterName the name under which the Sentinels monitor the master; otherwise null
+ * @param masterName the name under which the Sentinels monitor the master; null without Sentinel
  */
 public record RedisServers(
     Topology topology, boolean tls, List<String> hosts, @Nullable String masterName) {
@@ -37,12 +37,12 @@ public record RedisServers(
     hosts = List.copyOf(hosts);
   }
 
-  /** Each host as {@code redis://HOST:PORT}, or {@code rediss://} with TLS. */
+  /** Returns each host as {@code redis://HOST:PORT}, or {@code rediss://} with TLS. */
   public List<String> nodeUrls() {
     return hosts.stream().map(host -> scheme() + "://" + host).toList();
   }
 
-  /** The URL without credentials and database. */
+  /** Returns the Redis URL without credentials and database number. */
   public String url() {
     return scheme()
         + topology.schemeSuffix

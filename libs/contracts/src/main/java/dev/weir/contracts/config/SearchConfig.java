@@ -9,15 +9,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The OpenSearch that has one search index for all web servers.
+ * Connection settings of the OpenSearch that holds the search index shared by all web servers.
  *
- * @param address {@code http://HOST:PORT}, or {@code https://} over TLS; without secrets
- * @param user null: none is sent
- * @param password null: none is sent
- * @param authorities file with the certificates by which the server has to prove itself; null:
- *     those that the JDK trusts
- * @param prefix what the names of its indexes begin with, so that warehouses can share an
- *     OpenSearch
+ * @param address {@code http://HOST:PORT}, or {@code https://} for TLS; contains no credentials
+ * @param user user name; null to send none
+ * @param password password; null to send none
+ * @param authorities PEM file of the CAs that verify the server; null for the JDK's trust store
+ * @param prefix prefix of all index names, so that warehouses can share an OpenSearch
  */
 public record SearchConfig(
     URI address,
@@ -26,17 +24,16 @@ public record SearchConfig(
     @Nullable Path authorities,
     String prefix) {
 
-  /** What {@link #prefix} is when nothing else is said. */
   public static final String PREFIX_DEFAULT = "weir";
 
   private static final Pattern SCHEME = Pattern.compile("https?");
   private static final Pattern PREFIX = Pattern.compile("[a-z0-9][-a-z0-9_.]{0,150}");
 
   /**
-   * Reads {@code http[s]://[USER:PASSWORD@]HOST[:PORT]}.
+   * Parses {@code http[s]://[USER:PASSWORD@]HOST[:PORT]}.
    *
-   * @throws WeirException INVALID_CONFIGURATION; it does not repeat the URL, which may have a
-   *     password in it
+   * @throws WeirException INVALID_CONFIGURATION; the message omits the URL, which may contain a
+   *     password
    */
   public static SearchConfig parse(String url) {
     try {
@@ -66,23 +63,25 @@ public record SearchConfig(
   private static WeirException invalid() {
     return new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        PodEnvironment.SEARCH_URL + " is no URL of an OpenSearch",
-        "Write it like http://opensearch.analytics:9200, or https:// for TLS; USER:PASSWORD@ may"
-            + " stand before the host.");
+        PodEnvironment.SEARCH_URL + " is not a valid OpenSearch URL",
+        "Use a URL such as http://opensearch.analytics:9200, or https:// for TLS; "
+            + "USER:PASSWORD@ may precede the host.");
   }
 
   /**
-   * The same with what is not in the URL; what is empty or null stays.
+   * Returns a copy with the settings that are configured outside the URL. An empty or null argument
+   * keeps the current value.
    *
-   * @throws WeirException INVALID_CONFIGURATION for a prefix that no index can have
+   * @throws WeirException INVALID_CONFIGURATION if the prefix is not valid in an index name
    */
   public SearchConfig with(
       String otherUser, String otherPassword, @Nullable Path otherAuthorities, String otherPrefix) {
     if (!otherPrefix.isEmpty() && !PREFIX.matcher(otherPrefix).matches()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          PodEnvironment.SEARCH_PREFIX + " cannot begin the name of an index: " + otherPrefix,
-          "Use small letters, digits, dots, dashes and underscores, a letter or digit first.");
+          PodEnvironment.SEARCH_PREFIX + " is not a valid index name prefix: " + otherPrefix,
+          "Use lowercase letters, digits, dots, dashes and underscores, and start with "
+              + "a letter or digit.");
     }
     return new SearchConfig(
         address,
@@ -92,7 +91,7 @@ public record SearchConfig(
         otherPrefix.isEmpty() ? prefix : otherPrefix);
   }
 
-  /** Without the password: records are printed. */
+  /** Omits the password, because records may be logged. */
   @Override
   public String toString() {
     return "SearchConfig[address=" + address + ", user=" + user + ", prefix=" + prefix + "]";

@@ -11,21 +11,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Secrets that resources name: a folder for each, with a file for each key. An operator that hands
- * over several at once mounts them as one folder with files called {@code SECRET_KEY}, for which no
- * pod has to start again; the name of a secret has no underscore in Kubernetes. Thread-safe.
+ * Reads the secrets that resources reference from a directory. Each secret is a subdirectory with
+ * one file per key. Thread-safe.
+ *
+ * <p>The operator instead mounts all secrets as one directory of files named {@code SECRET_KEY}, so
+ * that adding a secret restarts no pod. This is unambiguous because the name of a Kubernetes Secret
+ * cannot contain an underscore.
  */
 public final class SecretFolder {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]*");
 
   private final Path folder;
 
-  /** Looks into {@code folder}, which need not be there. */
+  /** Reads secrets from {@code folder}, which does not have to exist. */
   public SecretFolder(Path folder) {
     this.folder = folder;
   }
 
-  /** The value without white space around it; empty when there is none. */
+  /** Returns the value with surrounding whitespace removed, or empty if the key does not exist. */
   public Optional<String> find(String name, String key) {
     if (!NAME.matcher(name).matches() || !NAME.matcher(key).matches()) {
       return Optional.empty();
@@ -37,12 +40,12 @@ public final class SecretFolder {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The secret " + name + " cannot be read: " + e.getClass().getSimpleName() + ".",
-          "Give Weir's user the right to read " + file + ".",
+          "Give the user that runs Weir permission to read " + file + ".",
           e);
     }
   }
 
-  /** The values of all keys of a secret that begin with {@code start}. */
+  /** Returns the values of all keys of a secret that begin with {@code start}. */
   public List<String> list(String name, String start) {
     List<String> values = new ArrayList<>();
     for (String file : files(folder.resolve(name), start)) {
@@ -59,7 +62,7 @@ public final class SecretFolder {
     return names == null ? List.of() : List.of(names);
   }
 
-  /** The file of a value that is there, for what reads files only. */
+  /** Returns the path of an existing key's file, for libraries that accept only files. */
   public Optional<Path> path(String name, String key) {
     return find(name, key).map(value -> file(name, key));
   }
@@ -71,9 +74,9 @@ public final class SecretFolder {
   }
 
   /**
-   * The value.
+   * Returns the value of a key.
    *
-   * @throws WeirException INVALID_CONFIGURATION when there is none
+   * @throws WeirException INVALID_CONFIGURATION if the secret or the key does not exist
    */
   public String require(String name, String key) {
     return find(name, key)
@@ -81,7 +84,7 @@ public final class SecretFolder {
             () ->
                 new WeirException(
                     ErrorCode.INVALID_CONFIGURATION,
-                    "There is no key \"" + key + "\" of a secret \"" + name + "\".",
-                    "Write the value into the file " + folder.resolve(name).resolve(key) + "."));
+                    "Key \"" + key + "\" of secret \"" + name + "\" does not exist.",
+                    "Write the value to the file " + folder.resolve(name).resolve(key) + "."));
   }
 }

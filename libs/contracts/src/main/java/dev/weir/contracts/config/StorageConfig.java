@@ -3,38 +3,39 @@ package dev.weir.contracts.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a warehouse keeps its objects. Never holds a secret, only where it is found. Checked as a
- * whole when the store is opened.
+ * The location of a warehouse's object store. Holds references to credentials, never the
+ * credentials themselves. Validated when the store is opened.
  *
- * @param kind folder or bucket
- * @param folder absolute path; only with {@link Kind#FOLDER}
- * @param s3 only with {@link Kind#S3}
+ * @param kind local directory or S3 bucket
+ * @param folder absolute path; set only for {@link Kind#FOLDER}
+ * @param s3 set only for {@link Kind#S3}
  */
 public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3) {
 
-  /** The kinds of store. */
+  /** The kinds of object store. */
   public enum Kind {
     FOLDER,
     S3
   }
 
   /**
-   * A bucket that speaks the S3 protocol.
+   * Settings of an S3-compatible bucket.
    *
-   * @param endpoint URL with scheme and, where it is not the scheme's, port
-   * @param region name that requests are signed for; {@code us-east-1} where the server has none
-   * @param bucket must exist
-   * @param prefix folder within the bucket, without a slash at its ends; empty: the whole bucket
-   * @param pathStyle whether requests name the bucket in their path; otherwise in the host's name
+   * @param endpoint URL with the scheme and, unless it is the default, the port
+   * @param region region used to sign requests; {@code us-east-1} if the server has no regions
+   * @param bucket name of an existing bucket
+   * @param prefix key prefix without a leading or trailing slash; empty for the whole bucket
+   * @param pathStyle true for path-style addressing, false for virtual-hosted-style
    * @param credentialsRef {@code env:PREFIX} for the variables {@code PREFIX_ACCESS_KEY_ID}, {@code
-   *     PREFIX_SECRET_ACCESS_KEY} and, if it is set, {@code PREFIX_SESSION_TOKEN}; {@code
-   *     file:FOLDER} for a folder with the files {@code access-key-id}, {@code secret-access-key}
-   *     and, if there, {@code session-token}, read again when they change
-   * @param connectTimeoutMillis until a connection is there
-   * @param requestTimeoutMillis without a byte sent or received
-   * @param attemptsMax tries of a request that may be repeated, the first one included
-   * @param partBytes size of the parts of a large upload, 5 MiB to 1 GiB; an upload holds two parts
-   *     in memory
+   *     PREFIX_SECRET_ACCESS_KEY} and optionally {@code PREFIX_SESSION_TOKEN}; or {@code
+   *     file:FOLDER} for a directory with the files {@code access-key-id}, {@code
+   *     secret-access-key} and optionally {@code session-token}, which are reloaded when they
+   *     change
+   * @param connectTimeoutMillis timeout for establishing a connection
+   * @param requestTimeoutMillis how long a request may go without sending or receiving a byte
+   * @param attemptsMax maximum number of attempts of a retryable request, including the first
+   * @param partBytes part size of multipart uploads, from 5 MiB to 1 GiB; an upload buffers two
+   *     parts in memory
    * @param outageWaitMillis how long a request is retried, beyond {@code attemptsMax}, while the
    *     server is unreachable or overloaded; 0 disables these retries
    */
@@ -58,7 +59,7 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
     /** Long enough for a storage pod to be replaced. */
     public static final long OUTAGE_WAIT_MILLIS = 45_000;
 
-    /** A bucket with the default timeouts and limits. */
+    /** Returns bucket settings with the default timeouts and limits. */
     public static S3 of(
         String endpoint,
         String region,
@@ -81,12 +82,12 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
     }
   }
 
-  /** A folder of this machine. */
+  /** Returns the settings for a store in a local directory. */
   public static StorageConfig folder(String folder) {
     return new StorageConfig(Kind.FOLDER, folder, null);
   }
 
-  /** A bucket. */
+  /** Returns the settings for a store in an S3 bucket. */
   public static StorageConfig s3(S3 s3) {
     return new StorageConfig(Kind.S3, null, s3);
   }

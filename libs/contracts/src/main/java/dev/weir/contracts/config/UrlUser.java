@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands before the host of a URL: {@code USER:PASSWORD@}, or a password alone.
+ * The user info of a URL: {@code USER:PASSWORD@}, or only a password.
  *
- * @param name null: none
- * @param password null: none
+ * @param name null if absent
+ * @param password null if absent
  */
 record UrlUser(@Nullable String name, @Nullable String password) {
 
@@ -28,9 +28,9 @@ record UrlUser(@Nullable String name, @Nullable String password) {
         : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
-  /** Without the password: records are printed. */
+  /** Omits the password, because records may be logged. */
   @Override
   public String toString() {
-    return "UrlUser[name=" + name + "]";
+    return "UrlCredentials[name=" + name + "]";
   }
 }

@@ -3,15 +3,17 @@ package dev.weir.contracts.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the web part is set up.
+ * Settings of the web service.
  *
- * @param search has one search index for all web servers; null: each has one of its own
- * @param publicUrl how a browser reaches the app, no slash at the end; written into statuses
- * @param sessionLifetimeMillis until a browser must sign in again
- * @param sessionRecheckMillis how long a session is trusted before its token is checked again: a
- *     revoked token works that long in a browser
- * @param contentRecheckMillis how long content is served from memory before the database is asked
- *     whether another web server changed it
+ * @param search the OpenSearch that holds the shared search index; null if each web server builds
+ *     its own index
+ * @param publicUrl URL at which browsers reach the app, without a trailing slash; reported in
+ *     resource statuses
+ * @param sessionLifetimeMillis time until a user must sign in again
+ * @param sessionRecheckMillis how long a session is trusted before its token is verified again; a
+ *     revoked token keeps working in a browser for this long
+ * @param contentRecheckMillis how long content is served from memory before the database is checked
+ *     for changes by other web servers
  */
 public record WebConfig(
     @Nullable SearchConfig search,
@@ -20,16 +22,14 @@ public record WebConfig(
     long sessionRecheckMillis,
     long contentRecheckMillis) {
 
-  /** What the lifetime is when nothing else is said: 30 days. */
+  /** Default session lifetime: 30 days. */
   public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 30L * 24 * 60 * 60 * 1000;
 
-  /** What the recheck of sessions is when nothing else is said. */
   public static final long SESSION_RECHECK_MILLIS_DEFAULT = 5_000;
 
-  /** What the recheck of content is when nothing else is said. */
   public static final long CONTENT_RECHECK_MILLIS_DEFAULT = 1_000;
 
-  /** The defaults, with this address. */
+  /** Returns the default settings with the given public URL. */
   public static WebConfig standard(String publicUrl) {
     return new WebConfig(
         null,
@@ -39,7 +39,7 @@ public record WebConfig(
         CONTENT_RECHECK_MILLIS_DEFAULT);
   }
 
-  /** The same over this OpenSearch; null: without one. */
+  /** Returns a copy that uses the given OpenSearch, or no OpenSearch if it is null. */
   public WebConfig withSearch(@Nullable SearchConfig replacement) {
     return new WebConfig(
         replacement, publicUrl, sessionLifetimeMillis, sessionRecheckMillis, contentRecheckMillis);

@@ -4,19 +4,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Settings of what writes tables on an engine node.
+ * Settings for table writes on an engine node.
  *
- * @param stagingFolder files in the making, on the disk of the object store where that is a folder;
- *     the same as {@link EngineConfig#stagingFolder}
- * @param spillFolder what a sort does not hold in memory
- * @param importFolders where COPY may read files from; uploads are always allowed
- * @param threads of one write
- * @param memoryBytesMax of one write; beyond it it spills
- * @param spillBytesMax of one write; beyond it it fails with OUT_OF_MEMORY
- * @param commitAttemptsMax how often a statement is tried when others commit to the same table
- * @param orphanAgeMillis how old the files of a write that never ended must be before they are
- *     removed; 0 where nobody but this process can still be committing them
- * @param rejectsMax rows of one load that may be put aside; beyond it the load is refused
+ * @param stagingFolder directory for files that are being written, the same as {@link
+ *     EngineConfig#stagingFolder}; with a local object store it is on the same disk as the store
+ * @param spillFolder directory for sort data that does not fit in memory
+ * @param importFolders directories that COPY may read from; uploads are always allowed
+ * @param threads number of threads per write
+ * @param memoryBytesMax memory limit per write, beyond which it spills to disk
+ * @param spillBytesMax spill limit per write, beyond which it fails with OUT_OF_MEMORY
+ * @param commitAttemptsMax maximum number of attempts of a statement that conflicts with concurrent
+ *     commits
+ * @param orphanAgeMillis minimum age before the files of an unfinished write are deleted; 0 if no
+ *     other process could still commit them
+ * @param rejectsMax maximum number of rejected rows per load, beyond which the load fails
  */
 public record WriteConfig(
     Path stagingFolder,
@@ -31,7 +32,7 @@ public record WriteConfig(
 
   private static final long MIB = 1L << 20;
 
-  /** What a node uses when nothing else is said; {@code folder} holds all its working files. */
+  /** Returns the default settings, with all working files under {@code folder}. */
   public static WriteConfig defaults(Path folder, int threads, long memoryBytesMax) {
     return new WriteConfig(
         folder.resolve("staging"),
@@ -45,7 +46,9 @@ public record WriteConfig(
         100_000);
   }
 
-  /** The same with another age for what is removed; 0 where one process does everything. */
+  /**
+   * Returns a copy with another minimum age of orphan files; use 0 if there is only one process.
+   */
   public WriteConfig withOrphanAgeMillis(long millis) {
     return new WriteConfig(
         stagingFolder,

@@ -1,4 +1,7 @@
-/** Settings that one part renders and another parses. */
+/**
+ * Configuration types and names shared by the components that write settings and those that read
+ * them.
+ */
 @NullMarked
 package dev.weir.contracts.config;
 

@@ -3,21 +3,23 @@ package dev.weir.contracts.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How every REST door of Weir writes a failure: {@code {"error": {...}}}. Iceberg REST is the
- * exception, its specification has a body of its own.
+ * The error response of all Weir REST APIs: {@code {"error": {...}}}. The exception is the Iceberg
+ * REST catalog, whose specification defines its own error body.
  *
  * @param error the failure
  */
 public record ErrorBody(Detail error) {
 
   /**
+   * The details of a failure.
+   *
    * @param code name of an {@link ErrorCode}
-   * @param message what happened
-   * @param hint what to do next; null when there is nothing to say
-   * @param line null when the failure is not about one place of a statement
-   * @param column null as {@code line}
-   * @param length null as {@code line}
-   * @param queryId null when no query was made
+   * @param message description of the failure
+   * @param hint suggested next step; may be null
+   * @param line line in the statement; null if the failure has no source position
+   * @param column column in the statement; null if {@code line} is null
+   * @param length length of the offending text; null if {@code line} is null
+   * @param queryId null if no query was created
    */
   public record Detail(
       String code,
@@ -28,7 +30,7 @@ public record ErrorBody(Detail error) {
       @Nullable Integer length,
       @Nullable String queryId) {}
 
-  /** The body of {@code failure}; {@code queryId} may be null. */
+  /** Creates the response body for {@code failure}; {@code queryId} may be null. */
   public static ErrorBody of(WeirException failure, @Nullable String queryId) {
     SourcePosition at = failure.position();
     return new ErrorBody(

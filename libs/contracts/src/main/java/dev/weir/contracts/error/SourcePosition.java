@@ -1,10 +1,10 @@
 package dev.weir.contracts.error;
 
 /**
- * A place in a statement.
+ * A position in the text of a statement.
  *
- * @param line first line is 1
- * @param column first column is 1, counted in UTF-16 units as editors do
- * @param length UTF-16 units to underline, at least 1
+ * @param line 1-based line number
+ * @param column 1-based column, counted in UTF-16 code units as editors do
+ * @param length number of UTF-16 code units to underline, at least 1
  */
 public record SourcePosition(int line, int column, int length) {}

@@ -3,8 +3,8 @@ package dev.weir.contracts.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure with a code, what happened, and what to do next. The only exception that crosses the
- * border of a part. Immutable.
+ * A failure with an error code, a message and an optional hint. This is the only exception that
+ * crosses component boundaries. Immutable.
  */
 public final class WeirException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -27,11 +27,14 @@ public final class WeirException extends RuntimeException {
   }
 
   /**
-   * @param code what kind of failure
-   * @param message what happened, one sentence or more, with the names involved; never a secret
-   * @param hint what the caller can do next; null when there is nothing to say
-   * @param position where in the statement; null when it is not about one place
-   * @param cause null when this is the origin
+   * Creates an exception.
+   *
+   * @param code the kind of failure
+   * @param message description of the failure that names the objects involved; must not contain
+   *     secrets
+   * @param hint suggested next step for the caller; may be null
+   * @param position position in the statement; null if the failure has none
+   * @param cause may be null
    */
   public WeirException(
       ErrorCode code,

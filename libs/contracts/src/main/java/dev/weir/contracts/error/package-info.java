@@ -1,4 +1,4 @@
-/** Failures as they cross the border of a part. */
+/** The errors that cross component boundaries. */
 @NullMarked
 package dev.weir.contracts.error;
 

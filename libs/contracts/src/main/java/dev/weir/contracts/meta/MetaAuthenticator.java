@@ -7,7 +7,8 @@ import dev.weir.contracts.query.Caller;
 import io.grpc.StatusRuntimeException;
 
 /**
- * Asks meta whom a token belongs to, each time: a revoked token is refused at once. Thread-safe.
+ * Authenticates tokens against meta. Results are not cached, so a revoked token is rejected
+ * immediately. Thread-safe.
  */
 public final class MetaAuthenticator implements Authenticator {
   private final MetaServiceBlockingStub meta;

@@ -15,20 +15,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link WeirException} as a gRPC status and back: the code, the hint and the place travel in the
- * trailers {@code weir-error-code}, {@code weir-error-hint} and {@code weir-error-position}, the
- * message as the status description.
+ * Converts between {@link WeirException} and gRPC statuses. The message is sent as the status
+ * description; the code, hint and source position are sent in the trailers {@code weir-error-code},
+ * {@code weir-error-hint} and {@code weir-error-position}.
  */
 public final class MetaErrors {
   /** Name of an {@link ErrorCode}. */
   public static final Metadata.Key<String> CODE =
       Metadata.Key.of("weir-error-code", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Percent-encoded UTF-8: trailers are ASCII and hints quote names. */
+  /** The hint as percent-encoded UTF-8, because trailers are ASCII and hints may quote any name. */
   public static final Metadata.Key<String> HINT =
       Metadata.Key.of("weir-error-hint", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Line, column and length of a {@link SourcePosition}, with colons between. */
+  /** Line, column and length of a {@link SourcePosition}, separated by colons. */
   public static final Metadata.Key<String> POSITION =
       Metadata.Key.of("weir-error-position", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -36,7 +36,7 @@ public final class MetaErrors {
 
   private MetaErrors() {}
 
-  /** What a server answers with. */
+  /** Converts a failure to the gRPC status that a server responds with. */
   public static StatusRuntimeException toStatus(WeirException failure) {
     Metadata trailers = new Metadata();
     trailers.put(CODE, failure.code().name());
@@ -54,12 +54,15 @@ public final class MetaErrors {
         .asRuntimeException(trailers);
   }
 
-  /** What a client throws when a call has failed. A server that is not there is UNAVAILABLE. */
+  /**
+   * Converts a failed call to the exception that a client throws. An unreachable server maps to
+   * UNAVAILABLE.
+   */
   public static WeirException fromStatus(StatusRuntimeException failure) {
     return from(failure.getStatus(), failure.getTrailers(), failure);
   }
 
-  /** As {@link #fromStatus(StatusRuntimeException)}. */
+  /** Same as {@link #fromStatus(StatusRuntimeException)}, for the checked exception. */
   public static WeirException fromStatus(StatusException failure) {
     return from(failure.getStatus(), failure.getTrailers(), failure);
   }
@@ -70,7 +73,9 @@ public final class MetaErrors {
     String hint = trailers == null ? null : trailers.get(HINT);
     return new WeirException(
         code,
-        description == null ? "the other part answered " + status.getCode() : description,
+        description == null
+            ? "the remote component returned gRPC status " + status.getCode()
+            : description,
         hint == null ? null : URLDecoder.decode(hint, StandardCharsets.UTF_8),
         trailers == null ? null : position(trailers.get(POSITION)),
         cause);

@@ -20,26 +20,27 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deadline of calls of meta that bring none of their own, until which they wait for a
- * connection; says what it means that it has passed, where gRPC says only how long it took:
- * UNAVAILABLE where nothing was done, COMMIT_STATE_UNKNOWN where a change was sent, also when the
- * connection breaks. Immutable.
+ * Applies a default deadline to meta calls that have none, and makes them wait for a connection
+ * until then. Immutable.
+ *
+ * <p>Also translates gRPC's timeouts, which report only the elapsed time: UNAVAILABLE if the call
+ * had no effect, or COMMIT_STATE_UNKNOWN if a write was already sent. The latter also applies when
+ * the connection is lost.
  */
 public final class MetaPatience implements ClientInterceptor {
   /**
-   * How long a call waits for an answer: longer than the only member of a group takes to be made
-   * again, and than a group takes to elect.
+   * Default deadline. It outlasts both a leader election and the recreation of a single-member
+   * group's pod.
    */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Duration limit;
 
-  /** Of 30 seconds. */
+  /** Uses the default deadline of 30 seconds. */
   public MetaPatience() {
     this(LIMIT);
   }
 
-  /** Of another time. */
   public MetaPatience(Duration limit) {
     this.limit = limit;
   }
@@ -77,7 +78,9 @@ public final class MetaPatience implements ClientInterceptor {
     };
   }
 
-  /** Whether a call has got as far as a connection: until then meta knows nothing of it. */
+  /**
+   * Records whether a call was assigned to a connection. Until then, meta cannot have received it.
+   */
   private static final class Way extends ClientStreamTracer.Factory {
     private volatile boolean taken;
 
@@ -93,31 +96,34 @@ public final class MetaPatience implements ClientInterceptor {
     }
   }
 
-  /** What gRPC itself says of a call, where that is too little; null: what it, or meta, said. */
+  /**
+   * Returns a more specific failure for a timeout or lost connection, or null to pass the status on
+   * unchanged.
+   */
   private @Nullable WeirException meaning(
       Status status, Metadata trailers, MethodDescriptor<?, ?> method, boolean taken) {
     boolean late = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-    // A member that stops in the middle of a call cancels it.
+    // A meta node that shuts down during a call cancels the call.
     boolean broken =
         Set.of(Status.Code.UNAVAILABLE, Status.Code.CANCELLED).contains(status.getCode())
             && !trailers.containsKey(MetaErrors.CODE);
     boolean undecided = taken && !method.isSafe();
     String what =
         late
-            ? "the catalog did not answer within " + limit.toSeconds() + " s"
-            : "the connection to the catalog broke";
+            ? "the catalog did not respond within " + limit.toSeconds() + " s"
+            : "the connection to the catalog was lost";
     if (undecided && (late || broken)) {
       return new WeirException(
           ErrorCode.COMMIT_STATE_UNKNOWN,
-          what + "; whether it has done " + method.getBareMethodName() + " is not known",
-          "Look whether it is done before you try again.",
+          what + "; the outcome of " + method.getBareMethodName() + " is unknown",
+          "Check whether the change was applied before you retry.",
           status.asException());
     }
     return late
         ? new WeirException(
             ErrorCode.UNAVAILABLE,
             what,
-            "Try again in a moment; check that a majority of the meta nodes is running.",
+            "Try again shortly, and check that a majority of the meta nodes is running.",
             status.asException())
         : null;
   }

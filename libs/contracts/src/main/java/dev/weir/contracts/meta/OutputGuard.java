@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who may see stored output: only a user who could produce it now. Every endpoint that
- * returns stored rows, error texts or images calls this class. Thread-safe.
+ * Authorizes access to stored output: a user may see it only if they could produce it now. Every
+ * endpoint that returns stored rows, error messages or images calls this class. Thread-safe.
  */
 public final class OutputGuard {
   /** Replaces the text of an error that the viewer may not see. */
@@ -29,7 +29,7 @@ public final class OutputGuard {
   private static final String HINT =
       "Run it again with your own permissions, or ask an administrator.";
 
-  /** The limit of one Resolve call. */
+  /** Maximum number of names in one Resolve call. */
   private static final int NAMES_MAX = 1_000;
 
   private final MetaServiceBlockingStub meta;
@@ -38,12 +38,12 @@ public final class OutputGuard {
     this.meta = meta;
   }
 
-  /** The checks for one request of a viewer. */
+  /** Returns the checker for one request by {@code viewer}. */
   public Check forViewer(Caller viewer) {
     return new Check(viewer);
   }
 
-  /** The checks for one request, which resolves each relation at most once. Not thread-safe. */
+  /** Checks access during one request, resolving each relation at most once. Not thread-safe. */
   public final class Check {
     private final Caller viewer;
     private final Map<TableName, Relation> resolved = new HashMap<>();
@@ -53,9 +53,10 @@ public final class OutputGuard {
     }
 
     /**
-     * Whether the viewer could produce the output now.
+     * Returns whether the viewer could produce the output now.
      *
-     * @param access null if none was stored: the output is then for administrators
+     * @param access the access recorded with the output; if null, only administrators may see the
+     *     output
      * @throws WeirException UNAVAILABLE
      */
     public boolean allows(@Nullable OutputAccess access) {
@@ -70,8 +71,9 @@ public final class OutputGuard {
     }
 
     /**
-     * As {@link #allows}, for the result of a query. An earlier release stored only the names of
-     * the tables; such a result is for its producer, while all of them are readable.
+     * Like {@link #allows}, for a query result. Results from an earlier release record only table
+     * names; such a result is visible only to its producer, and only while all of its tables are
+     * readable.
      *
      * @param producerId the user who ran the query
      */
@@ -88,12 +90,15 @@ public final class OutputGuard {
       return names.stream().allMatch(name -> isSelectable(resolved.get(name)));
     }
 
-    /** The error, without its text if the viewer may not see it. */
+    /** Returns the error, with its message hidden if the viewer may not see it. */
     public ErrorBody.Detail redact(ErrorBody.Detail error, @Nullable OutputAccess access) {
       return allows(access) ? error : hidden(error);
     }
 
-    /** The same user, who has lost no permission since. */
+    /**
+     * Returns whether the viewer is the producer and has lost no permission since producing the
+     * output.
+     */
     private boolean isUndiminished(OutputAccess.Producer producer) {
       return !producer.admin()
           && viewer.id().equals(producer.id())
@@ -132,17 +137,18 @@ public final class OutputGuard {
     }
   }
 
-  /** The error with its code and without its text. */
+  /** Returns the error with its code but with its message hidden. */
   public static ErrorBody.Detail hidden(ErrorBody.Detail error) {
     return new ErrorBody.Detail(
         error.code(), HIDDEN_ERROR, HINT, null, null, null, error.queryId());
   }
 
-  /** The failure of a request for rows or a file that the viewer may not see. */
+  /** Returns the failure for a request for rows or a file that the viewer may not see. */
   public static WeirException denied() {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
-        "You may not read the data of this result now: your permissions have changed, or a table was dropped or renamed.",
+        "You may no longer read this result: your permissions have changed, or a table "
+            + "was dropped or renamed.",
         HINT);
   }
 

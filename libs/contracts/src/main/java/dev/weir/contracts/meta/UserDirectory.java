@@ -24,12 +24,14 @@ public final class UserDirectory {
     this.meta = meta;
   }
 
-  /** All users, by name. */
+  /** Returns all users, sorted by name. */
   public List<Caller> list(String tenant) {
     return principals(tenant, "").getPrincipalsList().stream().map(Caller::of).toList();
   }
 
-  /** The user with this id; empty if it was dropped, even if the name is in use again. */
+  /**
+   * Returns the user with this ID, or empty if the user was dropped, even if the name was reused.
+   */
   public Optional<Caller> find(String tenant, String userId) {
     return principals(tenant, Ids.name(userId)).getPrincipalsList().stream()
         .map(Caller::of)
@@ -37,12 +39,12 @@ public final class UserDirectory {
         .findFirst();
   }
 
-  /** The guest of the role with this id; empty if the role was dropped. */
+  /** Returns the guest principal of the role with this ID, or empty if the role was dropped. */
   public Optional<Caller> findGuest(String tenant, String roleId) {
     return find(tenant, Caller.ROLE_PREFIX + roleId);
   }
 
-  /** The names of former users, and of present or former role members. */
+  /** Returns the names of former users and of current or former role members. */
   public Set<String> listKnownNames(String tenant) {
     Set<String> names = new HashSet<>(principals(tenant, "").getFormerNamesList());
     roles(tenant).getRolesList().forEach(role -> names.addAll(role.getMembersList()));

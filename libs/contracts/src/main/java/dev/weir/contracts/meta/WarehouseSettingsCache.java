@@ -36,7 +36,7 @@ public final class WarehouseSettingsCache {
   /**
    * Stores settings and, if they changed, waits until every cached copy has expired.
    *
-   * @throws StatusRuntimeException if meta is unavailable or refuses them
+   * @throws StatusRuntimeException if meta is unavailable or rejects the settings
    */
   public static void put(MetaServiceBlockingStub meta, WarehouseSettings settings)
       throws InterruptedException {
@@ -45,12 +45,12 @@ public final class WarehouseSettingsCache {
     }
   }
 
-  /** The last known settings. Never blocks. */
+  /** Returns the last known settings without blocking. */
   public WarehouseSettings current() {
     return settings;
   }
 
-  /** Settings that are at most {@link #AGE_MAX} old, unless meta is unavailable. */
+  /** Returns settings that are at most {@link #AGE_MAX} old, unless meta is unavailable. */
   public WarehouseSettings load() {
     long now = System.nanoTime();
     if (now - expiresNanos >= 0 && acquire()) {

@@ -1,4 +1,7 @@
-/** How failures of the meta group travel through gRPC. */
+/**
+ * Client-side support for the meta service: error mapping, deadlines, authentication and cached
+ * lookups.
+ */
 @NullMarked
 package dev.weir.contracts.meta;
 
