@@ -10,16 +10,19 @@ import org.apache.parquet.format.SchemaElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds of values as Parquet's footers have them, in Iceberg's form. Where the type in the file is
- * not one that Iceberg writes for the column's, or was widened from, there is none. Pure.
+ * Converts column bounds from a Parquet footer to Iceberg's binary form. There is no bound unless
+ * the file's type is one that Iceberg writes for the column's type, or for a type it was widened
+ * from.
  */
 final class Bounds {
   private Bounds() {}
 
   /**
+   * Returns the bound in Iceberg's form, or null if it cannot be converted.
+   *
    * @param element the column in the file
-   * @param bound null where the footer has none
-   * @param type the column in the table; null: it has none
+   * @param bound null if the footer has no bound
+   * @param type the column's type in the table; null if the table lacks the column
    */
   static @Nullable ByteBuffer of(
       SchemaElement element, byte @Nullable [] bound, @Nullable Type type) {
@@ -61,7 +64,10 @@ final class Bounds {
         : logical.isSetTIMESTAMP() && logical.getTIMESTAMP().getUnit().isSetMICROS();
   }
 
-  /** Iceberg has the highest byte first, Parquet only where the type is not a number. */
+  /**
+   * Converts a decimal bound to big-endian, as Iceberg requires. Parquet stores INT32 and INT64
+   * little-endian.
+   */
   private static @Nullable ByteBuffer unscaled(SchemaElement element, byte[] bound) {
     return switch (element.getType()) {
       case INT32, INT64 -> {

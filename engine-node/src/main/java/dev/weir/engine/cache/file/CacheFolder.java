@@ -29,20 +29,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of data files on a disk of this machine, each with some of the bytes where they are in the
- * original and holes elsewhere. Thread-safe.
+ * The local directory of the file cache. Each copy of a data file is a sparse file: cached ranges
+ * are at their original offsets, with holes elsewhere. Thread-safe.
  */
 final class CacheFolder {
   private static final Logger LOG = LoggerFactory.getLogger(CacheFolder.class);
   private static final String ENDING = ".parquet";
 
-  /** Changes with the format of the index; another one is deleted like all that is not known. */
+  /**
+   * Includes the version of the index format. An index of another version is deleted like any
+   * unknown file.
+   */
   private static final String INDEX = "index-2-";
 
   private final Path folder;
   private final @Nullable HolePunch holes;
 
-  /** Named after what the parts are that it tells of. */
+  /**
+   * The saved index. Its name includes the caching granularity, so an index saved with another
+   * granularity is ignored.
+   */
   private final Path index;
 
   private CacheFolder(Path folder, @Nullable HolePunch holes) {
@@ -52,7 +58,7 @@ final class CacheFolder {
   }
 
   /**
-   * Opens a folder, which is made where it is not there.
+   * Opens the directory, creating it if necessary.
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
@@ -64,28 +70,29 @@ final class CacheFolder {
     }
   }
 
-  /** Whether a part of a file can be deleted alone. */
+  /** Returns whether the file system can free a byte range without deleting the whole file. */
   boolean hasHoles() {
     return holes != null;
   }
 
-  /** The file of a copy, whether it is there or not. */
+  /** Returns the path of a copy, which may not exist. */
   Path file(Copy copy) {
     return copy.rowGroup() == Copy.ALL
         ? folder.resolve(hash(copy.location()) + ENDING)
         : folder.resolve(hash(copy.location()) + "-" + copy.rowGroup() + ENDING);
   }
 
-  /** What the paths of all copies of a data file start with. */
+  /** Returns the path prefix shared by all copies of a data file. */
   String start(String location) {
     return folder.resolve(hash(location)).toString();
   }
 
   /**
-   * Writes bytes into a copy, which is made where it is not there.
+   * Writes bytes to a copy, creating the file if necessary.
    *
-   * @param giveUp deletes about so many bytes of other copies; false: there are none to delete
-   * @throws WeirException DISK_FULL, {@linkplain #isUnwritable which is known}
+   * @param giveUp evicts about the given number of bytes of other copies; returns false if nothing
+   *     can be evicted
+   * @throws WeirException DISK_FULL, recognized by {@link #isUnwritable}
    */
   void write(Copy copy, long offset, ByteBuffer bytes, LongPredicate giveUp) {
     try (FileChannel channel =
@@ -105,13 +112,13 @@ final class CacheFolder {
     } catch (IOException failure) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
-          "the node's cache of data files cannot be written: " + failure.getMessage(),
-          "Give the disk of the cache more space, or the cache a smaller limit.",
+          "cannot write to the node's data file cache: " + failure.getMessage(),
+          "Add space to the cache disk, or lower the cache size limit.",
           failure);
     }
   }
 
-  /** Whether it says that a copy could not be written, and not that the cache is too small. */
+  /** Returns whether the failure is a disk write error, as opposed to a cache that is too small. */
   static boolean isUnwritable(WeirException failure) {
     Throwable cause = failure;
     while (cause instanceof WeirException) {
@@ -120,7 +127,7 @@ final class CacheFolder {
     return failure.code() == ErrorCode.DISK_FULL && cause instanceof IOException;
   }
 
-  /** Bytes of a copy; null when it does not have them. */
+  /** Reads a range of a copy. Returns null if the file is missing, too short or unreadable. */
   byte @Nullable [] read(Copy copy, Range range) {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(range.length()));
     try (FileChannel channel = FileChannel.open(file(copy), StandardOpenOption.READ)) {
@@ -138,36 +145,35 @@ final class CacheFolder {
     }
   }
 
-  /** Deletes some of a copy's bytes. */
+  /** Frees the given ranges of a copy by punching holes. */
   void delete(Copy copy, List<Range> ranges) {
     if (holes != null && !holes.run(file(copy), ranges)) {
       LOG.warn("file-cache.punch path=" + file(copy));
     }
   }
 
-  /** Deletes a copy. */
   void delete(Copy copy) {
     try {
       Files.deleteIfExists(file(copy));
     } catch (IOException e) {
-      // The limit is overstepped by this file until the next start, and queries go on.
+      // The cache exceeds its limit by this file until the next start; queries are not affected.
       LOG.warn("file-cache.delete path=" + file(copy), e);
     }
   }
 
-  /** Remembers what there is for {@link #restore}. */
+  /** Saves the index entries for {@link #restore}. */
   void save(Collection<CacheIndex.Entry> entries) {
     try {
       SavedIndex.write(index, entries);
     } catch (IOException e) {
-      LOG.warn("file-cache.save the next start begins empty", e);
+      LOG.warn("file-cache.save failed; the cache may be empty after a restart", e);
     }
   }
 
   /**
-   * Hands on what was remembered last, and deletes all else.
+   * Restores the parts listed in the saved index and deletes all other cached data.
    *
-   * @param keeps told of a part with its checksums, says whether it stays
+   * @param keeps receives each part with its checksums and returns whether to retain it
    */
   void restore(BiPredicate<FilePart, int[]> keeps) {
     Map<Path, List<Range>> kept = new HashMap<>();
@@ -182,7 +188,7 @@ final class CacheFolder {
               }
             });
       } catch (IOException | RuntimeException e) {
-        LOG.warn("file-cache.restore the index is damaged", e);
+        LOG.warn("file-cache.restore the index is corrupt", e);
       }
     }
     try (Stream<Path> files = Files.list(folder)) {
@@ -217,7 +223,7 @@ final class CacheFolder {
           MessageDigest.getInstance("SHA-256").digest(location.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest, 0, 16);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

@@ -11,32 +11,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which parts of data files are in the cache, who needs them, and which have to go for others;
- * never one that is in use. Room is taken when a part is asked for, not when it has come. Knows
- * nothing of disks. Not thread-safe.
+ * Tracks the cached parts of data files and their users, and chooses parts to evict. A part in use
+ * is never evicted. Space is reserved when a part is requested, not when it arrives. Performs no
+ * I/O. Not thread-safe.
  *
- * <p>What goes is decided as S3-FIFO does (Yang and others, "FIFO queues are all you need for cache
- * eviction", SOSP 2023): what is new has a tenth of the room to be needed again in, so that one
- * statement over a large table does not drive out what others keep reading.
+ * <p>Eviction follows S3-FIFO (Yang et al., "FIFO queues are all you need for cache eviction", SOSP
+ * 2023): new parts enter a small queue of a tenth of the capacity and are promoted only if reused,
+ * so one scan of a large table does not evict frequently read data.
  */
 final class CacheIndex {
-  /** The share of the room in which a new part has to be needed again. */
+  /** Fraction of the capacity for the small queue, which holds new parts until they are reused. */
   private static final double NEW_SHARE = 0.1;
 
-  /** Beyond it, being needed once more counts nothing. */
+  /** Cap on an entry's access frequency counter. */
   private static final int USES_MAX = 3;
 
-  /** Parts that went and would not be new when they came again. */
+  /**
+   * Size of the ghost queue: recently evicted parts, which enter the main queue directly if
+   * requested again.
+   */
   private static final int REMEMBERED_MAX = 10_000;
 
   private enum State {
     COMING,
     HERE,
-    /** On the disk, but to be looked at before anybody reads it. */
+    /** On disk, but its checksums must be verified before the next read. */
     DOUBTED
   }
 
-  /** A part that is in the cache or on its way. Changed only by the index. */
+  /** A part that is cached or being fetched. Only the index modifies it. */
   static final class Entry {
     private final FilePart part;
     private final long bytes;
@@ -44,7 +47,7 @@ final class CacheIndex {
     private int users;
     private int uses;
 
-    /** Checksums of its slices, once it has come. */
+    /** Checksums of the part's slices; empty until the part has been fetched. */
     private int[] sums = new int[0];
 
     private Entry(FilePart part) {
@@ -60,18 +63,18 @@ final class CacheIndex {
       return bytes;
     }
 
-    /** Checksums that its slices had when it came; none when it never did. */
+    /** Returns the slice checksums computed when the part was fetched; empty if it never was. */
     int[] sums() {
       return sums;
     }
   }
 
   /**
-   * What was taken for one user.
+   * The entries reserved for one user.
    *
-   * @param wanted all of it
-   * @param missing those of it that are to be fetched
-   * @param evicted whose bytes are to be deleted before
+   * @param wanted all requested entries
+   * @param missing the entries that must be fetched or verified
+   * @param evicted the entries whose bytes must be deleted before fetching
    */
   record Taken(List<Entry> wanted, List<Entry> missing, List<Entry> evicted) {}
 
@@ -80,7 +83,7 @@ final class CacheIndex {
   private long bytesMax;
   private final Map<Copy, Map<Integer, Entry>> copies = new HashMap<>();
 
-  /** Those that were not needed again yet, the oldest first; and the others. */
+  /** The S3-FIFO queues, oldest first: small (not reused yet), main and ghost. */
   private final SequencedSet<Entry> fresh = new LinkedHashSet<>();
 
   private final SequencedSet<Entry> proven = new LinkedHashSet<>();
@@ -92,27 +95,28 @@ final class CacheIndex {
     this.bytesMax = bytesMax;
   }
 
-  /** How much there may be. */
   long bytesMax() {
     return bytesMax;
   }
 
-  /** Sets another limit. Nothing goes before somebody needs room or has it given up. */
+  /** Sets the size limit. Nothing is evicted until space is needed or eviction is requested. */
   void limit(long bytesMost) {
     bytesMax = bytesMost;
   }
 
-  /** Bytes of all parts, those on their way and those that are being given up included. */
+  /**
+   * Returns the size of all parts, including parts being fetched and abandoned parts still on disk.
+   */
   long bytes() {
     return bytes;
   }
 
-  /** Whether there is anything of a copy. */
+  /** Returns whether the index has any part of the copy. */
   boolean hasAnyOf(Copy copy) {
     return copies.containsKey(copy);
   }
 
-  /** Whether a part is here or on its way. */
+  /** Returns whether the part is cached or being fetched. */
   boolean has(FilePart part) {
     return find(part) != null;
   }
@@ -122,10 +126,10 @@ final class CacheIndex {
   }
 
   /**
-   * Takes parts of a copy that have come once, for somebody who can do without.
+   * Pins parts that have already been fetched, without counting an access or starting a fetch.
    *
-   * @param ids each once
-   * @return null when one of them is not here
+   * @param ids distinct part IDs
+   * @return null if any part is not cached
    */
   @Nullable List<Entry> lend(Copy copy, Collection<Integer> ids) {
     Map<Integer, Entry> parts = copies.getOrDefault(copy, Map.of());
@@ -142,10 +146,10 @@ final class CacheIndex {
   }
 
   /**
-   * Takes all of those parts for one user, or nothing at all when there is no room beside those
-   * that others use.
+   * Reserves all parts for one user. Reserves nothing and returns null if the parts in use leave
+   * too little space.
    *
-   * @param wanted each once
+   * @param wanted distinct parts
    */
   @Nullable Taken take(Collection<FilePart> wanted) {
     List<Entry> all = new ArrayList<>();
@@ -184,10 +188,10 @@ final class CacheIndex {
   }
 
   /**
-   * Adds a part that may be on the disk from before; it is looked at when it is needed.
+   * Adds a part that an earlier process may have left on disk. It is verified on first use.
    *
-   * @param sums of its slices
-   * @return false when there is no room
+   * @param sums checksums of the part's slices
+   * @return false if the part does not fit or is already indexed
    */
   boolean restore(FilePart part, int[] sums) {
     if (bytes + part.bytes() > bytesMax || has(part)) {
@@ -199,7 +203,7 @@ final class CacheIndex {
     return true;
   }
 
-  /** All that has come, those first that would go first. */
+  /** Returns all fetched entries in eviction order. */
   List<Entry> arrived() {
     return Stream.concat(fresh.stream(), proven.stream())
         .filter(entry -> entry.sums.length > 0)
@@ -235,7 +239,10 @@ final class CacheIndex {
     return surplus > 0 && surplus > idleBytes() ? null : evict(surplus);
   }
 
-  /** Lets go so many bytes, or what there is that nobody uses; their bytes are to be deleted. */
+  /**
+   * Evicts up to about {@code wanted} bytes of idle entries. The caller must delete their bytes
+   * from disk.
+   */
   List<Entry> giveUp(long wanted) {
     return evict(Math.min(wanted, idleBytes()));
   }
@@ -272,12 +279,12 @@ final class CacheIndex {
     return entry.users == 0 && entry.state != State.COMING;
   }
 
-  /** The base of a copy goes after all else of it, which is worth nothing without. */
+  /** The base part of a copy is evicted last, because the other parts are unreadable without it. */
   private boolean canGo(Entry entry) {
     return isIdle(entry) && (!entry.part.isBase() || copies.get(entry.part.copy()).size() == 1);
   }
 
-  /** The one that goes next; there is one. */
+  /** Returns the next entry to evict. At least one entry must be evictable. */
   private Entry next() {
     while (true) {
       Entry young = fresh.stream().filter(this::canGo).findFirst().orElse(null);
@@ -297,7 +304,7 @@ final class CacheIndex {
         old.uses--;
         proven.addLast(old);
       } else {
-        throw new IllegalStateException("nothing can go, though enough is idle");
+        throw new IllegalStateException("no entry is evictable although enough bytes are idle");
       }
     }
   }
@@ -310,16 +317,16 @@ final class CacheIndex {
   }
 
   /**
-   * A part has come.
+   * Marks a part as fetched.
    *
-   * @param sums of its slices
+   * @param sums checksums of the part's slices
    */
   void arrived(Entry entry, int[] sums) {
     entry.state = State.HERE;
     entry.sums = sums;
   }
 
-  /** What of those parts is here is looked at before it is read again. */
+  /** Marks cached entries for checksum verification before their next read. */
   void doubt(Collection<Entry> entries) {
     for (Entry entry : entries) {
       if (entry.state == State.HERE) {
@@ -328,22 +335,25 @@ final class CacheIndex {
     }
   }
 
-  /** The part will not come; whoever asks again has it fetched again. Its room is not free yet. */
+  /**
+   * Abandons a fetch, so that the next request fetches the part again. Its space stays reserved
+   * until {@link #forget}.
+   */
   void giveUp(Entry entry) {
     remove(entry);
   }
 
-  /** Nothing of a part that was given up is on the disk any more. */
+  /** Frees the space of an abandoned entry. */
   void forget(Entry entry) {
     bytes -= entry.bytes;
   }
 
-  /** One user needs those parts no longer. */
+  /** Releases one user's pin on the entries. */
   void release(Collection<Entry> taken) {
     taken.forEach(entry -> entry.users--);
   }
 
-  /** Whether somebody needs it. */
+  /** Returns whether any user has pinned the entry. */
   boolean isUsed(Entry entry) {
     return entry.users > 0;
   }

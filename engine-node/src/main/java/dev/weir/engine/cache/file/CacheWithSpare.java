@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Data files of a store that is elsewhere: in a cache on a disk of this machine and, for a while
- * after that could not be written, what it lacks in a small one in memory. Thread-safe.
+ * A disk cache for the data files of a remote store, with a small in-memory fallback. After a disk
+ * write fails, cache misses go to the fallback for a minute. Thread-safe.
  */
 public final class CacheWithSpare implements FilePlaces, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CacheWithSpare.class);
   private static final Duration DISK_RESTS = Duration.ofMinutes(1);
 
-  /** Of the memory that queries may use; the spare takes it beside them. */
+  /** The fallback may use 1/8 of the query memory limit, in addition to that limit. */
   private static final int MEMORY_SHARE = 8;
 
   private final FileCache disk;
@@ -41,9 +41,9 @@ public final class CacheWithSpare implements FilePlaces, AutoCloseable {
   }
 
   /**
-   * Opens the cache with what an earlier process has left of it on the disk.
+   * Opens the cache, reusing data that an earlier process left on disk.
    *
-   * @param neighbours other nodes with such caches
+   * @param neighbours reads from the caches of other nodes
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static CacheWithSpare open(
@@ -92,7 +92,7 @@ public final class CacheWithSpare implements FilePlaces, AutoCloseable {
       spare = open;
     }
     diskAgain = Instant.now().plus(DISK_RESTS);
-    LOG.error("file-cache.unwritable memory is used for now", reason);
+    LOG.error("file-cache.unwritable falling back to memory temporarily", reason);
     return open;
   }
 
@@ -101,7 +101,10 @@ public final class CacheWithSpare implements FilePlaces, AutoCloseable {
     return disk.load(reads, deadline);
   }
 
-  /** Some bytes of a data file, for another node; null unless all are here and as they came. */
+  /**
+   * Reads a range of a data file for another node. Returns null unless the range is fully cached
+   * and its checksums match.
+   */
   public byte @Nullable [] read(FileRange wanted) {
     return disk.read(wanted);
   }

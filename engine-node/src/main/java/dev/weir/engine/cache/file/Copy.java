@@ -1,16 +1,16 @@
 package dev.weir.engine.cache.file;
 
 /**
- * A file on this machine's disk with bytes of a data file.
+ * Identifies a local, possibly partial copy of a data file.
  *
- * @param location of the data file
- * @param rowGroup the number of its only row group; {@link #ALL}: it has those of the data file
+ * @param location the data file's location
+ * @param rowGroup the index of the only row group in the copy, or {@link #ALL}
  */
 record Copy(String location, int rowGroup) {
-  /** Of a copy that has the footer of the data file. */
+  /** Row group value of the copy that has the data file's original footer. */
   static final int ALL = -1;
 
-  /** The copy that has the footer of the data file. */
+  /** Returns the copy that has the data file's original footer. */
   static Copy of(String location) {
     return new Copy(location, ALL);
   }

@@ -32,10 +32,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What queries read of the data files of a store that is elsewhere, on a disk of this machine, up
- * to a number of bytes, fewer while the disk is nearly full: whole columns of files, at the places
- * that they have there. Each is fetched once however many wait for it. Files never change, so what
- * is here is right. Thread-safe.
+ * A local disk cache for the data files of a remote store. It caches whole columns at their
+ * original file offsets, up to a size limit that shrinks while the disk is nearly full. Concurrent
+ * requests for a column share one fetch. Data files are immutable, so entries are never stale.
+ * Thread-safe.
  */
 final class FileCache implements FilePlaces, AutoCloseable {
   private static final long TENDED_EVERY_SECONDS = 10;
@@ -43,7 +43,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
   private final CacheFolder folder;
   private final SharedDisk disk;
 
-  /** On a disk with enough room. */
+  /** The configured size limit, which applies while the disk has enough free space. */
   private final long bytesMax;
 
   private final FileCacheMetrics metrics;
@@ -56,14 +56,16 @@ final class FileCache implements FilePlaces, AutoCloseable {
   private final CacheIndex index;
   private final Map<CacheIndex.Entry, FileFetch> fetches = new HashMap<>();
 
-  /** Who waits for room; the first has it first, so that a large statement comes to its turn. */
+  /**
+   * Requests waiting for space. They are served in order so that a large statement does not starve.
+   */
   private final Deque<Object> waiting = new ArrayDeque<>();
 
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("file-cache-index").factory());
 
-  /** Whether something has come since the index was saved. */
+  /** Whether a fetch has completed since the index was last saved. */
   private boolean changed;
 
   private FileCache(
@@ -88,10 +90,10 @@ final class FileCache implements FilePlaces, AutoCloseable {
   }
 
   /**
-   * Opens a cache with what an earlier process has left of it.
+   * Opens the cache, reusing data that an earlier process left on disk.
    *
-   * @param folder for it alone
-   * @param neighbours other nodes with such caches
+   * @param folder a directory used only by this cache
+   * @param neighbours reads from the caches of other nodes
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   static FileCache open(
@@ -105,7 +107,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     return open(store, opened, disk, sizes, neighbours, metrics);
   }
 
-  /** The same on a disk that is handed in. */
+  /** Opens the cache on the given directory and disk. */
   static FileCache open(
       ObjectStore store,
       CacheFolder folder,
@@ -137,7 +139,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     save();
   }
 
-  /** Takes no more of the disk than others leave, and gives up what is too much. */
+  /** Adjusts the size limit to the free disk space and evicts any excess. */
   void fitDisk() {
     long surplus;
     lock.lock();
@@ -153,7 +155,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** Remembers what is here, so that a start after a crash finds it. */
+  /** Saves the index, so that the cache survives a crash. */
   synchronized void save() {
     List<CacheIndex.Entry> here;
     lock.lock();
@@ -168,7 +170,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** Bytes of what is here or on its way. */
+  /** Returns the number of bytes cached or being fetched. */
   public long bytes() {
     lock.lock();
     try {
@@ -197,7 +199,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** The same when nothing of it has to be fetched; otherwise null. */
+  /** Returns a lease if no new fetch is needed, otherwise null. */
   @Nullable Lease leaseIfHere(Collection<FileRead> reads, Instant deadline) {
     try {
       List<MappedFile> wanted = maps.find(reads, this::has, deadline);
@@ -212,7 +214,10 @@ final class FileCache implements FilePlaces, AutoCloseable {
   private static WeirException interrupted(InterruptedException e) {
     Thread.currentThread().interrupt();
     return new WeirException(
-        ErrorCode.CANCELLED, "the query was stopped while its files came", null, e);
+        ErrorCode.CANCELLED,
+        "the query was interrupted while its data files were being fetched",
+        null,
+        e);
   }
 
   private Lease take(List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
@@ -259,9 +264,9 @@ final class FileCache implements FilePlaces, AutoCloseable {
   }
 
   /**
-   * Some bytes of a data file, for another node.
+   * Reads a range of a data file for another node.
    *
-   * @return null unless all of them are here and as they came
+   * @return null unless the range is fully cached and its checksums match
    */
   public byte @Nullable [] read(FileRange wanted) {
     Copy copy = new Copy(wanted.getLocation(), wanted.getRowGroup());
@@ -316,16 +321,17 @@ final class FileCache implements FilePlaces, AutoCloseable {
               + total
               + " bytes of "
               + wanted.size()
-              + " data files, and the node's cache of data files holds "
+              + " data files, but the node's data file cache holds only "
               + most
               + (most < bytesMax ? " while its disk is nearly full" : ""),
-          "Read fewer columns, or less with a condition on the primary key or with a filter, or"
-              + " give the cluster a larger cache.");
+          "Read fewer columns, filter on the primary key or another column, or give the"
+              + " cluster a larger cache.");
     }
   }
 
   /**
-   * Takes what is wanted, all at once so that nobody waits for room with some of it in the hand.
+   * Reserves all parts atomically, so that no request waits for space while holding some of its
+   * parts.
    */
   private Hold hold(List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
       throws InterruptedException {
@@ -349,7 +355,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
         long nanos = Duration.between(Instant.now(), deadline).toNanos();
         if (nanos <= 0) {
           throw Patience.late(
-              "the deadline passed while the cache of data files was full of files in use");
+              "the deadline passed while the data file cache was full of files in use");
         }
         long ignored = room.awaitNanos(nanos);
       }
@@ -361,9 +367,9 @@ final class FileCache implements FilePlaces, AutoCloseable {
   }
 
   /**
-   * Deletes about so much of what nobody reads just now.
+   * Evicts about {@code bytes} bytes of idle parts.
    *
-   * @return false when there is nothing
+   * @return false if nothing could be evicted
    */
   boolean giveUp(long bytes) {
     lock.lock();
@@ -377,7 +383,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** Whether there is anything of a data file. */
+  /** Returns whether any part of the data file is cached or being fetched. */
   boolean hasAnyOf(String location) {
     lock.lock();
     try {
@@ -387,7 +393,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** Nothing of the part is to be on the disk. */
+  /** Deletes the entry's bytes from disk, unless the part has been added to the index again. */
   private void delete(CacheIndex.Entry entry) {
     FilePart part = entry.part();
     if (!index.hasAnyOf(part.copy())) {
@@ -397,7 +403,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** Has what is missing fetched; answers all fetches that are to be waited for. */
+  /** Starts fetching the missing parts and returns all fetches that the caller must wait for. */
   private Set<FileFetch> fetch(
       List<MappedFile> wanted, CacheIndex.Taken taken, @Nullable Neighbour neighbour) {
     Set<FileFetch> underWay = new HashSet<>();
@@ -454,14 +460,14 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** What one lease holds. */
+  /** A lease that pins its cache entries until it is closed. */
   private final class Hold implements Lease {
     private final List<CacheIndex.Entry> entries;
 
-    /** Fetches of those entries that were not here when it was taken. */
+    /** Fetches of the entries that were not cached when the lease was acquired. */
     private final Set<FileFetch> underWay;
 
-    /** Of data files of which there are only some row groups. */
+    /** Paths of the single-row-group copies, by data file location. */
     private final Map<String, List<String>> rowGroups = new HashMap<>();
 
     private final long bytesFetched;
@@ -470,7 +476,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
       this.entries = taken.wanted();
       this.bytesFetched =
           taken.missing().stream()
-              .filter(entry -> entry.sums().length == 0) // the others are looked at again
+              .filter(entry -> entry.sums().length == 0) // the others are only re-verified
               .mapToLong(CacheIndex.Entry::bytes)
               .sum();
       this.underWay = underWay;
@@ -516,10 +522,10 @@ final class FileCache implements FilePlaces, AutoCloseable {
       try {
         index.release(entries);
         for (FileFetch fetch : underWay) {
-          // One that has ended is not in the way of anybody.
+          // Cancels a fetch that no lease needs. Entries of a completed fetch stay cached.
           if (fetch.entries().stream().noneMatch(index::isUsed)) {
             fetch.entries().stream().filter(fetches::containsKey).forEach(index::giveUp);
-            fetch.stop(new WeirException(ErrorCode.CANCELLED, "nobody needs the file any more"));
+            fetch.stop(new WeirException(ErrorCode.CANCELLED, "no query needs the file any more"));
           }
         }
         room.signalAll();
@@ -529,7 +535,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
   }
 
-  /** Stops what is being fetched. What is here stays for the next start. */
+  /** Stops all fetches. Cached data stays on disk for the next start. */
   @Override
   public void close() {
     timer.close();
@@ -543,7 +549,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
     open.forEach(fetch -> fetch.stop(Patience.stopping()));
     threads.shutdownNow();
     requests.close();
-    // Those that had not begun will not end by themselves.
+    // Fetches that were still queued would otherwise never complete.
     open.forEach(fetch -> fetch.end().completeExceptionally(Patience.stopping()));
     save();
   }

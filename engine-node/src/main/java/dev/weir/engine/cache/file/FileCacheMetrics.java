@@ -8,7 +8,7 @@ import io.prometheus.client.Histogram;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** What the cache of data files tells Prometheus. Thread-safe. */
+/** Prometheus metrics of the data file cache. Thread-safe. */
 public final class FileCacheMetrics {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -23,43 +23,43 @@ public final class FileCacheMetrics {
   private final CollectorRegistry registry;
 
   /**
-   * @param registry where they are shown; each can hold the metrics of one cache
+   * @param registry the registry to register with; it can hold the metrics of only one cache
    */
   public FileCacheMetrics(CollectorRegistry registry) {
     this.registry = registry;
     hits =
         Counter.build(
-                "weir_file_cache_hits", "Columns of data files that a query found on this machine.")
+                "weir_file_cache_hits", "Data file columns that queries found in the local cache.")
             .register(registry);
     misses =
         Counter.build(
-                "weir_file_cache_misses", "Columns of data files that a query had to have fetched.")
+                "weir_file_cache_misses", "Data file columns that had to be fetched for queries.")
             .register(registry);
     bytesFetched =
-        Counter.build("weir_file_cache_fetched_bytes", "Bytes of data files that were fetched.")
+        Counter.build(
+                "weir_file_cache_fetched_bytes", "Data file bytes fetched from the object store.")
             .register(registry);
     neighbourBytes =
         Counter.build(
                 "weir_file_cache_neighbour_bytes",
-                "Bytes of data files that came from another node, not from the object store.")
+                "Data file bytes fetched from another node instead of the object store.")
             .register(registry);
     evictions =
-        Counter.build("weir_file_cache_evictions", "Columns of data files that went to make room.")
+        Counter.build("weir_file_cache_evictions", "Data file columns evicted from the cache.")
             .register(registry);
     hedges =
         Counter.build(
                 "weir_file_cache_hedges",
-                "Requests to the object store that were made again because the answer was late.")
+                "Hedged object store requests, sent because the first response was slow.")
             .register(registry);
     fetchSeconds =
-        Histogram.build(
-                "weir_file_cache_fetch_seconds", "How long the object store took for an answer.")
+        Histogram.build("weir_file_cache_fetch_seconds", "Latency of object store requests.")
             .buckets(.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10)
             .register(registry);
     doubts =
         Counter.build(
                 "weir_file_cache_doubts",
-                "Queries that could not read what they had of data files, and were run again.")
+                "Queries retried because their cached data files were unreadable.")
             .register(registry);
   }
 
@@ -99,7 +99,7 @@ public final class FileCacheMetrics {
         return List.of(
             new GaugeMetricFamily(
                 "weir_file_cache_bytes",
-                "Bytes of data files on this machine or on their way.",
+                "Data file bytes cached on this node or being fetched.",
                 bytesKept.getAsLong()));
       }
     }.register(registry);

@@ -15,8 +15,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts of one copy on their way. It stops early when nobody needs them any more. What the disk has
- * of them already, from before a restart, is kept when its checksum is right.
+ * Fetches parts of one copy, stopping early if no lease needs them. Slices already on disk, for
+ * example from before a restart, are reused if their checksums match.
  */
 final class FileFetch {
   private final RemoteFile remote;
@@ -31,13 +31,16 @@ final class FileFetch {
   private final AtomicReference<@Nullable WeirException> failure = new AtomicReference<>();
   private final AtomicInteger open = new AtomicInteger();
 
-  /** Bytes of a request that are nearer than the store; null: it has to be asked. */
+  /**
+   * Reads a request's bytes from another node. Returns null if they must be read from the store.
+   */
   interface BytesNearby {
     byte @Nullable [] read(Copy copy, Request request, List<FilePart> parts);
   }
 
   /**
-   * @param giveUp deletes about so many bytes of other copies; false: there are none to delete
+   * @param giveUp evicts about the given number of bytes of other copies; returns false if nothing
+   *     can be evicted
    */
   FileFetch(
       RemoteFile remote,
@@ -57,36 +60,36 @@ final class FileFetch {
     this.sums = new int[entries.size()][];
   }
 
-  /** What is on its way. */
+  /** Returns the entries being fetched. */
   List<CacheIndex.Entry> entries() {
     return entries;
   }
 
-  /** Checksums of what has come, for each entry. */
+  /** Returns the slice checksums of the entry at the given index. */
   int[] sums(int entry) {
     return sums[entry];
   }
 
-  /** Why it has not all come; null when it has. */
+  /** Returns the reason the fetch failed or was stopped, or null if there is none. */
   @Nullable WeirException failure() {
     return failure.get();
   }
 
-  /** Completed when all is there, or with why it is not. */
+  /** Returns a future that completes when all parts are on disk or the fetch has failed. */
   CompletableFuture<Void> end() {
     return end;
   }
 
-  /** Nobody needs it any more. */
+  /** Stops the fetch. Requests that have not started are skipped. */
   void stop(WeirException reason) {
     failure.compareAndSet(null, reason);
   }
 
   /**
-   * Begins.
+   * Starts the fetch.
    *
-   * @param threads that may wait for the store
-   * @param done told when nothing of it runs any more
+   * @param threads an executor whose threads may block on the store
+   * @param done called after the last request has ended
    */
   void start(Executor threads, Consumer<FileFetch> done) {
     List<FilePart> parts = parts();
@@ -105,7 +108,7 @@ final class FileFetch {
       } catch (RejectedExecutionException closed) {
         stop(
             new WeirException(
-                ErrorCode.UNAVAILABLE, "the node is stopping", "Try again in a moment."));
+                ErrorCode.UNAVAILABLE, "the node is shutting down", "Try again in a moment."));
         ended(done);
       }
     }
@@ -132,8 +135,7 @@ final class FileFetch {
     } catch (WeirException e) {
       stop(e);
     } catch (RuntimeException | OutOfMemoryError e) {
-      stop(
-          new WeirException(ErrorCode.INTERNAL, "a data file could not be fetched: " + e, null, e));
+      stop(new WeirException(ErrorCode.INTERNAL, "cannot fetch a data file: " + e, null, e));
     }
   }
 

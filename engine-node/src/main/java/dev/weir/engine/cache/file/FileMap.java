@@ -23,19 +23,19 @@ import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the columns of a Parquet file are: their chunks of all row groups that the copy has, with
- * their Bloom filters. Immutable.
+ * The byte ranges of each column of a Parquet file: the column chunks of all row groups in the
+ * copy, and their Bloom filters. Immutable.
  */
 final class FileMap {
-  /** Behind the footer: its length and the magic number. */
+  /** Size of the trailer after the footer: the footer length and the magic number. */
   private static final int END_BYTES = 8;
 
   private static final byte[] MAGIC = "PAR1".getBytes(StandardCharsets.US_ASCII);
 
-  /** So far behind a data file is the footer that it does not have, lest both be asked for. */
+  /** Gap between the end of a data file and a synthetic footer, so that no request spans both. */
   private static final long APART_BYTES = 1 << 20;
 
-  /** Row groups as objects take about so many times of what they take in a footer. */
+  /** Approximate ratio of the heap size of parsed row groups to their serialized size. */
   private static final int UNPACKED = 6;
 
   private final Copy copy;
@@ -57,27 +57,28 @@ final class FileMap {
     this.rowGroups = rowGroups;
   }
 
-  /** Of a file that is not looked into: all of it is one part. */
+  /** Returns a layout that treats the whole file as one part, without reading its footer. */
   static FileMap whole(String location, long size) {
     Copy copy = Copy.of(location);
     FilePart all = new FilePart(copy, FilePart.BASE, List.of(new Range(0, size)));
     return new FileMap(copy, Map.of(FilePart.BASE, all), new byte[0], size, null);
   }
 
-  /** The copy that it is about. */
+  /** Returns the copy that this layout describes. */
   Copy copy() {
     return copy;
   }
 
-  /** Its row groups; null when there is one, or when none could be read without the others. */
+  /** Returns the row groups, or null if there is only one or they cannot be read separately. */
   @Nullable RowGroups rowGroups() {
     return rowGroups;
   }
 
   /**
-   * How long the footer is, with what is behind it; -1 when this is not the end of a Parquet file.
+   * Returns the footer length including the trailer, or -1 if {@code tail} is not the end of a
+   * Parquet file.
    *
-   * @param tail the last bytes of the file, 8 at least
+   * @param tail at least the last 8 bytes of the file
    */
   static long footerBytes(byte[] tail) {
     ByteBuffer end =
@@ -87,20 +88,20 @@ final class FileMap {
   }
 
   /**
-   * Of a file with that footer.
+   * Builds the layout from a file's footer.
    *
-   * @param footer with what is behind it
-   * @throws IOException when it cannot be read, or names what is outside of the file
+   * @param footer the footer including the trailer
+   * @throws IOException if the footer is unreadable or refers to bytes outside the file
    */
   static FileMap of(String location, long size, byte[] footer) throws IOException {
     FileMetaData metadata = Util.readFileMetaData(new ByteArrayInputStream(footer));
     return of(Copy.of(location), metadata, footer, size - footer.length);
   }
 
-  /** Of a copy that has only one of the row groups, at the same place. */
+  /** Returns the layout of a copy that has only the given row group, at its original offsets. */
   FileMap only(int rowGroup) throws IOException {
     if (rowGroups == null) {
-      throw new IllegalStateException("its row groups cannot be told apart");
+      throw new IllegalStateException("the file's row groups cannot be read separately");
     }
     FileMetaData metadata = rowGroups.only(rowGroup);
     byte[] bytes = RowGroups.bytes(metadata);
@@ -142,10 +143,10 @@ final class FileMap {
     return new FileMap(copy, parts, footer, footerStart, apart ? new RowGroups(metadata) : null);
   }
 
-  /** For each leaf of the schema, in order: the id of the column that it is in, or BASE. */
+  /** Returns, for each schema leaf in order, the field ID of its top-level column, or BASE. */
   private static List<Integer> columnsOfLeaves(List<SchemaElement> schema) {
     List<Integer> leaves = new ArrayList<>();
-    int next = 1; // behind the root, which stands for the row
+    int next = 1; // skip the schema root
     while (next < schema.size()) {
       SchemaElement column = schema.get(next);
       int id = column.isSetField_id() ? column.getField_id() : FilePart.BASE;
@@ -168,7 +169,7 @@ final class FileMap {
     return chunk.getMeta_data();
   }
 
-  /** Some writers say 0 where there is no dictionary. */
+  /** Some writers set the dictionary page offset to 0 when there is no dictionary. */
   private static long startOf(ColumnMetaData chunk) {
     long data = chunk.getData_page_offset();
     return chunk.isSetDictionary_page_offset() && chunk.getDictionary_page_offset() > 0
@@ -176,7 +177,7 @@ final class FileMap {
         : data;
   }
 
-  /** Where something begins that the footer knows of, and the footer. */
+  /** Returns the start offsets of all column chunks, Bloom filters and the footer. */
   private static NavigableSet<Long> starts(FileMetaData metadata, long footerStart)
       throws IOException {
     NavigableSet<Long> starts = new TreeSet<>(List.of(footerStart));
@@ -192,13 +193,13 @@ final class FileMap {
     return starts;
   }
 
-  /** Old writers do not say how long it is: then up to whatever comes next. */
+  /** Old writers omit the Bloom filter length; the filter then extends to the next known offset. */
   private static Range bloomFilter(ColumnMetaData chunk, NavigableSet<Long> starts)
       throws IOException {
     long offset = chunk.getBloom_filter_offset();
     Long next = starts.higher(offset);
     if (next == null) {
-      throw new IOException("a Bloom filter is behind the footer");
+      throw new IOException("a Bloom filter starts after the footer");
     }
     return new Range(
         offset, chunk.isSetBloom_filter_length() ? chunk.getBloom_filter_length() : next - offset);
@@ -207,15 +208,15 @@ final class FileMap {
   private static void requireInside(List<Range> ranges, long size) throws IOException {
     for (Range range : ranges) {
       if (range.offset() < 0 || range.length() < 0 || range.end() > size) {
-        throw new IOException("its footer names bytes that it does not have");
+        throw new IOException("the footer refers to bytes outside the file");
       }
     }
   }
 
   /**
-   * The parts that a reader of some columns needs; columns that the file lacks have none.
+   * Returns the parts needed to read the given columns, skipping columns that the file lacks.
    *
-   * @param columns ids, null: all
+   * @param columns field IDs, or null for all columns
    */
   List<FilePart> parts(@Nullable Collection<Integer> columns) {
     if (columns == null) {
@@ -232,7 +233,7 @@ final class FileMap {
     return needed;
   }
 
-  /** Bytes of the footer from that offset of the file on; null where they are not known. */
+  /** Returns the range's bytes if it lies in the footer, which is in memory; otherwise null. */
   byte @Nullable [] known(Range range) {
     int from = Math.toIntExact(Math.max(-1, range.offset() - footerStart));
     return from < 0 || range.length() == 0
@@ -240,7 +241,7 @@ final class FileMap {
         : Arrays.copyOfRange(footer, from, Math.toIntExact(from + range.length()));
   }
 
-  /** About how much memory it takes. */
+  /** Returns the approximate heap size in bytes. */
   int weight() {
     int ranges = parts.values().stream().mapToInt(part -> part.ranges().size()).sum();
     int unpacked = rowGroups == null ? 0 : UNPACKED * footer.length;

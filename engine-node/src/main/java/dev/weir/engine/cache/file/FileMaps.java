@@ -19,19 +19,19 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
 /**
- * Finds out where the columns of data files are, once for all who ask. Files never change. Bounded.
- * Thread-safe.
+ * A bounded cache of data file layouts. Concurrent callers share one footer read, and entries never
+ * expire because data files are immutable. Thread-safe.
  */
 final class FileMaps {
-  /** Of a smaller file all is fetched: that takes less time than another question about it. */
+  /** Files up to this size are fetched whole, which is faster than a separate footer request. */
   static final long WHOLE_BYTES = 1 << 20;
 
-  /** Most footers are shorter. */
+  /** Size of the first footer read; most footers are shorter. */
   private static final int TAIL_BYTES = 256 << 10;
 
   /**
-   * The share of a file's row groups up to which each is fetched and kept alone. A condition that
-   * leaves more of them is likely to leave others the next time.
+   * Row groups are fetched and cached individually if at most this fraction of a file's row groups
+   * is needed. A less selective filter is likely to need other row groups next time.
    */
   private static final double FEW = 0.25;
 
@@ -42,10 +42,10 @@ final class FileMaps {
   private final AsyncCache<Copy, FileMap> known;
 
   /**
-   * @param requests how the store is asked
-   * @param apart whether columns are kept apart; otherwise all of a file is one part
-   * @param bytesMax of what is remembered, in memory
-   * @param threads that may wait for the store
+   * @param requests sends hedged requests to the store
+   * @param apart whether columns are cached separately; otherwise each file is one part
+   * @param bytesMax memory limit for cached layouts
+   * @param threads an executor whose threads may block on the store
    */
   FileMaps(
       ObjectStore store,
@@ -67,12 +67,11 @@ final class FileMaps {
   }
 
   /**
-   * Finds out where in files the columns are that are read, of all files at once. A file that is
-   * named twice is there once, with what both need. One of which few row groups are needed is there
-   * with its footer alone, and with a copy for each of them.
+   * Locates the requested columns in all files concurrently. Reads of the same file are merged. If
+   * few row groups of a file are needed, the result has one entry for its footer and one for each
+   * of those row groups.
    *
-   * @param here whether there are parts in the cache already, which spares the question what of
-   *     them is needed
+   * @param here tests whether parts are already cached, in which case row group pruning is skipped
    * @throws WeirException CORRUPT_DATA_FILE, DEADLINE_EXCEEDED, UNAVAILABLE
    */
   List<MappedFile> find(
@@ -105,7 +104,10 @@ final class FileMaps {
     return mapped;
   }
 
-  /** Those with rows that are needed, one at least; none when they are most of the file. */
+  /**
+   * Returns the row groups to fetch individually (at least one), or an empty list to fetch whole
+   * columns.
+   */
   private static List<Integer> fewRowGroups(FileMap map, FileRead read) {
     RowGroups all = map.rowGroups();
     if (all == null || read.rows() == null) {
@@ -127,7 +129,7 @@ final class FileMaps {
               try {
                 return map.only(rowGroup);
               } catch (IOException e) {
-                throw file.corrupt("has a footer that cannot be read", e);
+                throw file.corrupt("has an unreadable footer", e);
               }
             });
   }
@@ -148,7 +150,7 @@ final class FileMaps {
     try {
       return FileMap.of(file.location(), file.size(), footer);
     } catch (IOException | RuntimeException e) {
-      throw file.corrupt("has a footer that cannot be read", e);
+      throw file.corrupt("has an unreadable footer", e);
     }
   }
 
@@ -157,7 +159,7 @@ final class FileMaps {
     metrics.fetched(tail.length);
     long length = FileMap.footerBytes(tail);
     if (length < 0 || length > file.size()) {
-      throw file.corrupt("is no Parquet file", null);
+      throw file.corrupt("is not a Parquet file", null);
     }
     if (length > tail.length) {
       tail = file.readEnd(Math.toIntExact(length));

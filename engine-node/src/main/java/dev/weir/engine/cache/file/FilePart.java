@@ -3,17 +3,15 @@ package dev.weir.engine.cache.file;
 import java.util.List;
 
 /**
- * A part of a copy that is fetched, kept and given up as a whole: one column of it, or what every
- * reader needs.
+ * The unit of fetching and eviction: one column of a copy, or its base part.
  *
- * @param id Iceberg's id of the column, or {@link #BASE}
- * @param ranges where it is, in order
+ * @param id the column's Iceberg field ID, or {@link #BASE}
+ * @param ranges the part's byte ranges, ordered by offset
  */
 record FilePart(Copy copy, int id, List<Range> ranges) {
-  /** What every reader needs: the footer, and columns that nobody can tell apart. */
+  /** ID of the part that every reader needs: the footer and any columns without field IDs. */
   static final int BASE = 0;
 
-  /** How much it is. */
   long bytes() {
     return ranges.stream().mapToLong(Range::length).sum();
   }

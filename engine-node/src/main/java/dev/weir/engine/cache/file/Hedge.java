@@ -13,21 +13,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Asks a second time when an answer takes much longer than answers do, and takes the one that comes
- * first (Dean and Barroso, "The tail at scale", 2013). That is seldom done, so that a store which
- * is slow for everything is not asked for everything twice. Thread-safe.
+ * Sends a second, hedged request when a response is much slower than average, and uses the first
+ * response to arrive (Dean and Barroso, "The tail at scale", 2013). Hedging is rate-limited so that
+ * it does not double the load on a store that is slow overall. Thread-safe.
  */
 final class Hedge implements AutoCloseable {
-  /** Until so many answers nobody knows how long they take. */
+  /** Number of responses needed to estimate latency before hedging starts. */
   static final int KNOWN_AFTER = 20;
 
-  /** Times of the average after which an answer is late. */
+  /** A request is hedged after this multiple of the average latency. */
   private static final int LATE = 5;
 
   private static final long LATE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int ASKED_TWICE_OF = 20;
 
-  /** Weight of one answer in the average. */
+  /** Weight of the latest sample in the moving average. */
   private static final double NEWEST = 0.1;
 
   private final FileCacheMetrics metrics;
@@ -44,12 +44,12 @@ final class Hedge implements AutoCloseable {
     this.metrics = metrics;
   }
 
-  /** A request that may be made twice. */
+  /** An idempotent request. */
   interface Request {
     byte[] run() throws IOException;
   }
 
-  /** The answer. */
+  /** Runs the request, hedging it if it is slow, and returns the response. */
   byte[] ask(Request request) throws IOException {
     long started = System.nanoTime();
     CompletableFuture<byte[]> answer = start(request);
@@ -73,7 +73,7 @@ final class Hedge implements AutoCloseable {
     if (mayAskAgain()) {
       metrics.hedged();
       CompletableFuture<byte[]> again = start(request);
-      // One that fails leaves it to the other.
+      // If one request fails, use the result of the other.
       answer =
           first
               .exceptionallyCompose(failure -> again)
@@ -104,7 +104,7 @@ final class Hedge implements AutoCloseable {
     }
   }
 
-  /** How long an answer takes, as far as is known; 0 until there is one. */
+  /** Returns the moving average of the latency, or 0 before the first response. */
   synchronized double averageNanos() {
     return averageNanos;
   }
@@ -143,7 +143,7 @@ final class Hedge implements AutoCloseable {
 
   private static IOException interrupted() {
     Thread.currentThread().interrupt();
-    return new InterruptedIOException("the node is stopping");
+    return new InterruptedIOException("the node is shutting down");
   }
 
   @Override

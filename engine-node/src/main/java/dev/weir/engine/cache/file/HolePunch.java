@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the space of some bytes of a file back to its disk; they read as zeros then. Linux can do
- * that, on the file systems that it is used with. Thread-safe.
+ * Deallocates byte ranges of a file with {@code fallocate}; the ranges then read as zeros. Works
+ * only on Linux, on the common file systems. Thread-safe.
  */
 final class HolePunch {
   /** FALLOC_FL_PUNCH_HOLE and FALLOC_FL_KEEP_SIZE of linux/falloc.h. */
@@ -33,7 +33,7 @@ final class HolePunch {
     this.close = close;
   }
 
-  /** One that works in a folder, or null where nothing does. */
+  /** Returns an instance if the directory's file system supports hole punching, otherwise null. */
   static @Nullable HolePunch find(Path folder) throws IOException {
     if (!System.getProperty("os.name").equals("Linux")) {
       return null;
@@ -65,7 +65,7 @@ final class HolePunch {
     }
   }
 
-  /** Does it to a file that is there; false when the file system does not. */
+  /** Punches holes in an existing file. Returns false on failure. */
   boolean run(Path file, List<Range> ranges) {
     try (Arena memory = Arena.ofConfined()) {
       MemorySegment path = memory.allocateFrom(file.toString());
@@ -91,7 +91,7 @@ final class HolePunch {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("functions of the system throw nothing", e);
+      throw new IllegalStateException("unexpected checked exception from a native call", e);
     }
   }
 }

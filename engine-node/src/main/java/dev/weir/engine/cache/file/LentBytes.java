@@ -7,15 +7,15 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** What another node gets of a copy: bytes that are as they came, or none. Stateless. */
+/** Reads cached bytes for another node, verifying their checksums first. */
 final class LentBytes {
   private LentBytes() {}
 
   /**
-   * All of a range.
+   * Reads the requested range.
    *
-   * @param entries of the columns that are wanted of it; held while this reads
-   * @return null when something of them is not here, or damaged
+   * @param entries the entries of the requested columns, pinned during the read
+   * @return null if any requested bytes are missing or corrupt
    */
   static byte @Nullable [] read(
       CacheFolder folder, FileRange wanted, Collection<CacheIndex.Entry> entries) {

@@ -3,8 +3,8 @@ package dev.weir.engine.cache.file;
 import java.util.List;
 
 /**
- * A data file, where its columns are in one copy of it, and which parts of that are wanted.
+ * A data file, the layout of one of its copies, and the parts to read from that copy.
  *
- * @param parts of the map
+ * @param parts the needed parts of {@code map}
  */
 record MappedFile(RemoteFile file, FileMap map, List<FilePart> parts) {}

@@ -7,12 +7,15 @@ import dev.weir.engine.cache.file.Request.Slice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks another node before the object store, as long as that is quicker. Thread-safe. */
+/**
+ * Reads from another node's cache instead of the object store, as long as that is faster on
+ * average. Thread-safe.
+ */
 final class NearCopies {
-  /** So often other nodes are asked although they were slower, because that may have changed. */
+  /** While other nodes are slower than the store, one in this many requests still probes them. */
   private static final int ONE_OF = 50;
 
-  /** Weight of one answer in the average. */
+  /** Weight of the latest sample in the moving average. */
   private static final double NEWEST = 0.1;
 
   private final Neighbours neighbours;
@@ -30,10 +33,10 @@ final class NearCopies {
   }
 
   /**
-   * The bytes of a request.
+   * Reads a request's bytes from another node.
    *
-   * @param parts whose slices are in the request
-   * @return null when they are to be asked of the store
+   * @param parts the parts that the request's slices refer to
+   * @return null if the bytes must be read from the store
    */
   byte @Nullable [] read(Neighbour neighbour, Copy copy, Request request, List<FilePart> parts) {
     if (!isQuicker()) {
@@ -70,7 +73,7 @@ final class NearCopies {
     return averageNanos <= store.averageNanos() || ++passedOver % ONE_OF == 0;
   }
 
-  /** One that had nothing counts, too: asking it took that long. */
+  /** Records a latency sample. Cache misses count too, because they also cost time. */
   private synchronized void answered(long nanos) {
     averageNanos += (averageNanos == 0 ? 1 : NEWEST) * (nanos - averageNanos);
   }

@@ -4,15 +4,15 @@ import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.engine.v1.Neighbour;
 import org.jspecify.annotations.Nullable;
 
-/** Data files on the disks of other nodes. Thread-safe. */
+/** Reads data files from the caches of other nodes. Thread-safe. */
 public interface Neighbours {
-  /** There are no other nodes. */
+  /** For a node without peers: every read misses. */
   Neighbours NONE = (neighbour, wanted) -> null;
 
   /**
-   * Some bytes of a data file. Never throws, and does not wait long.
+   * Reads a range of a data file with a short timeout. Never throws.
    *
-   * @return null when that node does not have all of them, is gone or is slow
+   * @return null if the node lacks part of the range, is unreachable or is slow
    */
   byte @Nullable [] read(Neighbour neighbour, FileRange wanted);
 }

@@ -9,36 +9,36 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for files until the deadline of those who need them. Stateless. */
+/** Waits for data file fetches until the query's deadline. */
 final class Patience {
   private Patience() {}
 
   /**
-   * What a fetch gives.
+   * Returns the result of the fetch.
    *
-   * @throws WeirException DEADLINE_EXCEEDED, or why it gives nothing
+   * @throws WeirException DEADLINE_EXCEEDED, or the fetch's own failure
    */
   static <T> T await(CompletableFuture<T> fetch, Instant deadline) throws InterruptedException {
     long nanos = Duration.between(Instant.now(), deadline).toNanos();
     try {
       return fetch.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw late("the deadline passed while the data files of the query were fetched");
+      throw late("the deadline passed while the query's data files were being fetched");
     } catch (ExecutionException e) {
       if (e.getCause() instanceof WeirException failure) {
         throw new WeirException(failure.code(), failure.getMessage(), failure.hint(), failure);
       }
-      throw new IllegalStateException("fetches fail with coded errors only", e);
+      throw new IllegalStateException("a fetch failed with an unexpected exception", e);
     }
   }
 
   static WeirException late(String message) {
     return new WeirException(
-        ErrorCode.DEADLINE_EXCEEDED, message, "Read less, or allow more time.");
+        ErrorCode.DEADLINE_EXCEEDED, message, "Read less data, or increase the timeout.");
   }
 
   static WeirException stopping() {
     return new WeirException(
-        ErrorCode.UNAVAILABLE, "the node is stopping", "Try again in a moment.");
+        ErrorCode.UNAVAILABLE, "the node is shutting down", "Try again in a moment.");
   }
 }

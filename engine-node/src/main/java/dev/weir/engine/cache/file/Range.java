@@ -1,13 +1,13 @@
 package dev.weir.engine.cache.file;
 
 /**
- * Bytes of a file.
+ * A byte range of a file.
  *
- * @param offset of the first
- * @param length how many; 0: none
+ * @param offset the offset of the first byte
+ * @param length the number of bytes; may be 0
  */
 record Range(long offset, long length) {
-  /** Offset of the first byte behind it. */
+  /** Returns the exclusive end offset. */
   long end() {
     return offset + length;
   }

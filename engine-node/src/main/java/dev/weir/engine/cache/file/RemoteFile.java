@@ -8,20 +8,21 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data file in the store, of which its manifest says how long it is. Thread-safe.
+ * A data file in the object store. Thread-safe.
  *
- * @param requests how the store is asked
- * @param size bytes
+ * @param requests sends hedged requests to the store
+ * @param size the file size in bytes, according to the manifest
  */
 record RemoteFile(ObjectStore store, Hedge requests, String location, long size) {
 
   /**
-   * Some of its bytes.
+   * Reads a byte range.
    *
-   * @throws WeirException CORRUPT_DATA_FILE when it is missing or has another length, UNAVAILABLE
+   * @throws WeirException CORRUPT_DATA_FILE if the file is missing or has an unexpected size,
+   *     UNAVAILABLE
    */
   byte[] read(Range range) {
-    // At the end one more is asked for, to see that there is none.
+    // At the end of the file, request one extra byte to detect a file that is too long.
     boolean last = range.end() == size;
     int length = Math.toIntExact(range.length());
     byte[] bytes;
@@ -32,12 +33,12 @@ record RemoteFile(ObjectStore store, Hedge requests, String location, long size)
       throw StorageFailures.toWeirException("fetching a data file of the table", failure);
     }
     if (bytes.length != length) {
-      throw corrupt("is not as long as its manifest says, which is " + size + " bytes", null);
+      throw corrupt("does not have the size recorded in its manifest (" + size + " bytes)", null);
     }
     return bytes;
   }
 
-  /** What to say when the file is not what it should be. */
+  /** Returns a CORRUPT_DATA_FILE error for this file. */
   WeirException corrupt(String what, @Nullable Throwable cause) {
     return new WeirException(
         ErrorCode.CORRUPT_DATA_FILE,
@@ -53,11 +54,11 @@ record RemoteFile(ObjectStore store, Hedge requests, String location, long size)
     try {
       return store.keyOf(location);
     } catch (IllegalArgumentException strange) {
-      throw corrupt("is outside of the warehouse's object store", strange);
+      throw corrupt("is outside the warehouse's object store", strange);
     }
   }
 
-  /** The last bytes, at most so many. */
+  /** Reads up to {@code bytesMax} bytes from the end of the file. */
   byte[] readEnd(int bytesMax) {
     long from = Math.max(0, size - bytesMax);
     return read(new Range(from, size - from));

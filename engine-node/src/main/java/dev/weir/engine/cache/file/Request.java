@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * What is asked for at once: bytes of one file, and the slices of its parts that are in them.
+ * One range request for a file, and the slices of parts that it covers.
  *
- * @param slices in order
+ * @param slices ordered by offset
  */
 record Request(Range range, List<Slice> slices) {
-  /** How much is asked for at once. */
+  /** Maximum size of one request. */
   static final int BYTES_MAX = 4 << 20;
 
-  /** So much is fetched for nothing rather than asked for separately. */
+  /** Slices separated by at most this gap are coalesced into one request. */
   private static final int GAP_BYTES = 32 << 10;
 
   private static final Comparator<Slice> IN_ORDER =
@@ -23,14 +23,14 @@ record Request(Range range, List<Slice> slices) {
           .thenComparingLong(slice -> slice.range().end());
 
   /**
-   * Some of a part of a file. Always the same for the same part, however it is fetched.
+   * A checksummed piece of a part. A part is always sliced the same way, however it is fetched.
    *
-   * @param part number of the part among those that are fetched
-   * @param number of the slice in its part
+   * @param part the part's index among the parts being fetched
+   * @param number the slice's index within its part
    */
   record Slice(int part, int number, Range range) {}
 
-  /** The slices of one part, of {@link #BYTES_MAX} at most; one at least. */
+  /** Splits a part into one or more slices of at most {@link #BYTES_MAX} bytes. */
   static List<Slice> slices(int number, FilePart part) {
     List<Slice> slices = new ArrayList<>();
     for (Range range : part.ranges()) {
@@ -44,7 +44,7 @@ record Request(Range range, List<Slice> slices) {
     return slices;
   }
 
-  /** Requests for some parts of one file: near ones together. */
+  /** Returns the requests for parts of one file, coalescing nearby slices. */
   static List<Request> of(List<FilePart> parts) {
     List<Slice> slices = new ArrayList<>();
     for (int number = 0; number < parts.size(); number++) {
@@ -63,7 +63,7 @@ record Request(Range range, List<Slice> slices) {
     return requests;
   }
 
-  /** Checksum of a slice. */
+  /** Returns the CRC32C checksum of a slice. */
   static int sum(ByteBuffer bytes) {
     CRC32C sum = new CRC32C();
     sum.update(bytes);

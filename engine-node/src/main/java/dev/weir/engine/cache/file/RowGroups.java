@@ -23,19 +23,19 @@ import org.apache.parquet.format.Statistics;
 import org.apache.parquet.format.Util;
 
 /**
- * The row groups of a Parquet file: which of them can have rows that are needed, and footers for
- * files that have one of them alone. Immutable.
+ * The row groups of a Parquet file. Prunes them by their statistics and builds footers for
+ * single-row-group copies. Immutable.
  */
 final class RowGroups {
   private final FileMetaData metadata;
 
-  /** Columns that are not made of others, by id. */
+  /** Top-level primitive columns by field ID. */
   private final Map<Integer, Leaf> leaves;
 
   /**
-   * A column that is not made of others.
+   * A top-level primitive column.
    *
-   * @param number of its chunk in a row group
+   * @param number the index of its chunk in a row group
    * @param element its type in the file
    */
   private record Leaf(int number, SchemaElement element) {}
@@ -47,7 +47,7 @@ final class RowGroups {
 
   private static Map<Integer, Leaf> leaves(List<SchemaElement> schema) {
     Map<Integer, Leaf> leaves = new HashMap<>();
-    int next = 1; // behind the root, which stands for the row
+    int next = 1; // skip the schema root
     int number = 0;
     while (next < schema.size()) {
       SchemaElement column = schema.get(next);
@@ -64,12 +64,11 @@ final class RowGroups {
     return leaves;
   }
 
-  /** How many there are. */
   int count() {
     return metadata.getRow_groupsSize();
   }
 
-  /** Numbers of those that may have some of the rows. */
+  /** Returns the indexes of the row groups that may contain needed rows. */
   List<Integer> with(NeededRows rows) {
     List<Integer> groups = new ArrayList<>();
     for (int group = 0; group < count(); group++) {
@@ -80,7 +79,7 @@ final class RowGroups {
     return groups;
   }
 
-  /** A row group as if it were a data file, so that one evaluator judges both. */
+  /** Describes a row group as a data file, so that the same evaluator can prune both. */
   private DataFile described(RowGroup group, NeededRows rows) {
     Map<Integer, Long> counts = new HashMap<>();
     Map<Integer, Long> nulls = new HashMap<>();
@@ -115,11 +114,12 @@ final class RowGroups {
         .build();
   }
 
-  /** The footer of a file that has one row group alone, at the offsets that it has here. */
+  /** Returns a footer that lists only the given row group, at its original offsets. */
   FileMetaData only(int group) {
     RowGroup alone = new RowGroup(metadata.getRow_groups().get(group));
     for (ColumnChunk chunk : alone.getColumns()) {
-      // It would tell whether the row group is needed, which it is, and is far from the columns.
+      // Drop the Bloom filter: the row group is known to be needed, and the filter is stored far
+      // from the columns.
       chunk.getMeta_data().unsetBloom_filter_offset();
       chunk.getMeta_data().unsetBloom_filter_length();
     }
@@ -132,7 +132,7 @@ final class RowGroups {
     return footer;
   }
 
-  /** As it is written at the end of a file, without what is behind it. */
+  /** Serializes a footer, without the trailing length and magic number. */
   static byte[] bytes(FileMetaData footer) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     Util.writeFileMetaData(footer, bytes);

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * What a cache has on its disk, as a file for its next start. It may say too much or too little:
- * checksums tell what is really there.
+ * Persists the cache index across restarts. The saved index may be out of date; checksums determine
+ * which parts are really on disk.
  */
 final class SavedIndex {
   private SavedIndex() {}
 
-  /** Replaces the file. */
+  /** Replaces the index file atomically. */
   static void write(Path file, Collection<CacheIndex.Entry> entries) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     try (DataOutputStream out =
@@ -45,7 +45,7 @@ final class SavedIndex {
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Hands on each part with its checksums. */
+  /** Passes each saved part and its checksums to {@code parts}. */
   static void read(Path file, BiConsumer<FilePart, int[]> parts) throws IOException {
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
@@ -66,7 +66,7 @@ final class SavedIndex {
     }
   }
 
-  /** So that a damaged file cannot ask for all memory. */
+  /** Validates the checksum count, so that a corrupt file cannot cause a huge allocation. */
   private static int countOf(FilePart part, int said) throws IOException {
     if (said != Request.slices(0, part).size()) {
       throw new EOFException("the number of checksums is wrong");

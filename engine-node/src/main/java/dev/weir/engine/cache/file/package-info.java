@@ -1,4 +1,4 @@
-/** Data files of a store that is elsewhere, kept on this machine while they are used. */
+/** The local cache for data files of a remote object store. */
 @NullMarked
 package dev.weir.engine.cache.file;
 

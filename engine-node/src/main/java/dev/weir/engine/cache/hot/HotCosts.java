@@ -11,21 +11,21 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * What columns cost, in nanoseconds of a processor. Measured on the columns of TPC-H's lineitem and
- * of the flights, one at a time. Long texts are dear to write and numbers of many digits cheap to
- * have, and both show in a column's compressed bytes a value. Pure.
+ * The hot tier's cost model, in CPU nanoseconds. Measured column by column on TPC-H lineitem and
+ * the flights data set. Long strings are expensive to write, and high-precision numbers gain the
+ * most for their cost; a column's compressed bytes per value capture both.
  */
 final class HotCosts {
-  /** What opening a Parquet file takes longer than opening a table of the engine's own. */
+  /** Time saved by opening a native DuckDB table instead of a Parquet file. */
   static final double TABLE_SAVED = 150_000;
 
-  /** Making an empty file, opening and closing it. */
+  /** Cost of creating, opening and closing an empty database file. */
   static final double TABLE_FILL = 8_000_000;
 
-  /** Copying a byte of a file. */
+  /** Cost of copying one byte of a file. */
   static final double BYTE_COPIED = 1;
 
-  /** Holding a row against the deleted ones of its file. */
+  /** Cost of checking one row against the deletes of its data file. */
   static final double ROW_CHECKED = 25;
 
   private static final double VALUE_SAVED = 1;
@@ -35,33 +35,36 @@ final class HotCosts {
   private static final double TEXT_FILL = 80;
   private static final double TEXT_BYTE_FILL = 25;
 
-  /** Data files that tell how wide a table's columns are. */
+  /** Number of data files sampled to estimate column widths. */
   private static final int SAMPLE = 32;
 
-  /** Where nobody has counted. */
+  /** Bytes per value assumed when the manifests have no column sizes. */
   private static final double USUAL_WIDTH = 8;
 
   private HotCosts() {}
 
   /**
-   * A column.
+   * The cost profile of a column.
    *
-   * @param width compressed bytes of a value
-   * @param text whether its values are texts or bytes, or made of other values
+   * @param width compressed bytes per value
+   * @param text whether the values are strings, binary or nested
    */
   record Column(double width, boolean text) {
-    /** What a read of a value saves when it is in the engine's own format. */
+    /** Returns the time saved per value read from DuckDB's native format. */
     double saved() {
       return VALUE_SAVED + BYTE_SAVED * width;
     }
 
-    /** What it takes to write a value in that format. */
+    /** Returns the time to write one value in DuckDB's native format. */
     double fill() {
       return text ? TEXT_FILL + TEXT_BYTE_FILL * width : VALUE_FILL + BYTE_FILL * width;
     }
   }
 
-  /** The columns of a table by id, as the manifests of {@code planned} describe them. */
+  /**
+   * Returns the table's column profiles by field ID, estimated from the manifests of {@code
+   * planned}.
+   */
   static Map<Integer, Column> of(ResolvedTable table, PlannedTable planned) {
     Map<Integer, Long> bytes = new HashMap<>();
     long rows = 0;

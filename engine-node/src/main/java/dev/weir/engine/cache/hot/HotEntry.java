@@ -13,7 +13,10 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 
-/** Columns of one snapshot that are hot. Not thread-safe but for what is final. */
+/**
+ * The columns of one table snapshot that are in the hot tier. Only the final fields are
+ * thread-safe.
+ */
 final class HotEntry {
 
   /** A table at a snapshot. */
@@ -63,12 +66,15 @@ final class HotEntry {
     return new HotScan(database.relation(), columns.keySet());
   }
 
-  /** Ids of its columns. */
+  /** Returns the field IDs of the entry's columns. */
   Set<Integer> columns() {
     return columns.keySet();
   }
 
-  /** The rows of data files that it was made of, as {@link PlannedTable#rowsOf} names them. */
+  /**
+   * Returns the data files that the entry was built from, as identified by {@link
+   * PlannedTable#rowsOf}.
+   */
   Set<String> files() {
     return files;
   }
@@ -77,12 +83,12 @@ final class HotEntry {
     return rows;
   }
 
-  /** Of its file. */
+  /** Returns the size of the entry's database file. */
   long bytes() {
     return bytes;
   }
 
-  /** Whether it has those columns, by the names and types that the table has now. */
+  /** Returns whether the entry has these columns with the table's current names and types. */
   boolean has(ResolvedTable table, Set<Integer> ids) {
     return ids.stream()
         .allMatch(
@@ -108,17 +114,17 @@ final class HotEntry {
     return users > 0;
   }
 
-  /** When somebody began to use it last. */
+  /** Returns when the entry was last acquired. */
   long usedNanos() {
     return usedNanos;
   }
 
-  /** Nobody is to find it any more. */
+  /** Marks the entry as removed, to be closed once it has no readers. */
   void retire() {
     retired = true;
   }
 
-  /** Whether it can be closed now. */
+  /** Returns whether the entry is retired and has no readers. */
   boolean isOver() {
     return retired && users == 0;
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/** What the hot tier tells Prometheus. Thread-safe. */
+/** Prometheus metrics of the hot tier. Thread-safe. */
 public final class HotMetrics {
   private final CollectorRegistry registry;
   private final Counter hits;
@@ -17,14 +17,15 @@ public final class HotMetrics {
   private final Counter fillSeconds;
 
   /**
-   * @param registry where they are shown; each can hold the metrics of one hot tier
+   * @param registry the registry to register with; it can hold the metrics of only one hot tier
    */
   public HotMetrics(CollectorRegistry registry) {
     this.registry = registry;
-    hits = counter("weir_hot_hits", "Tables that a query read hot.");
-    misses = counter("weir_hot_misses", "Tables of which a query read data files.");
-    fills = counter("weir_hot_fills", "Tables of which columns were made hot.");
-    fillSeconds = counter("weir_hot_fill_seconds", "How long it took to make columns hot.");
+    hits = counter("weir_hot_hits", "Table scans served from the hot tier.");
+    misses =
+        counter("weir_hot_misses", "Table scans that read data files instead of the hot tier.");
+    fills = counter("weir_hot_fills", "Loads of table columns into the hot tier.");
+    fillSeconds = counter("weir_hot_fill_seconds", "Time spent loading columns into the hot tier.");
   }
 
   private Counter counter(String name, String help) {
@@ -50,9 +51,9 @@ public final class HotMetrics {
       public List<MetricFamilySamples> collect() {
         return List.of(
             new GaugeMetricFamily(
-                "weir_hot_bytes", "Bytes of columns that are hot.", bytes.getAsLong()),
+                "weir_hot_bytes", "Bytes of column data in the hot tier.", bytes.getAsLong()),
             new GaugeMetricFamily(
-                "weir_hot_tables", "Tables with columns that are hot.", tables.getAsInt()));
+                "weir_hot_tables", "Tables with columns in the hot tier.", tables.getAsInt()));
       }
     }.register(registry);
   }

@@ -10,35 +10,35 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which files there are, who reads them, and which have to go. One that goes is found by nobody any
- * more, and is handed out for being closed when its last reader has left. Knows nothing of disks.
- * Not thread-safe.
+ * Tracks the hot tier's entries and their readers, and chooses entries to evict. A retired entry
+ * can no longer be found, and is returned for closing once its last reader has released it.
+ * Performs no I/O. Not thread-safe.
  */
 final class HotShelf {
-  /** The engine has each of them open. */
+  /** Limits the number of entries, because DuckDB keeps each entry's file open. */
   static final int FILES_MAX = 256;
 
   private final Map<HotEntry.Key, HotEntry> entries = new HashMap<>();
   private long bytes;
 
-  /** Bytes of all files, those that go included. */
+  /** Returns the size of all files, including retired files that are not deleted yet. */
   long bytes() {
     return bytes;
   }
 
-  /** Files that can be found. */
+  /** Returns the number of entries that are not retired. */
   int size() {
     return entries.size();
   }
 
-  /** That of a snapshot, whatever columns it has. */
+  /** Returns the entry for a snapshot, regardless of its columns, or null. */
   @Nullable HotEntry find(HotEntry.Key key) {
     return entries.get(key);
   }
 
   /**
-   * The largest of another snapshot of a table that has those columns, and none that the table
-   * lacks.
+   * Returns the largest entry for another snapshot of the table that has these columns and no
+   * columns that the table lacks, or null.
    */
   @Nullable HotEntry findFormer(HotEntry.Key key, ResolvedTable table, Set<Integer> columns) {
     return entries.values().stream()
@@ -50,9 +50,9 @@ final class HotShelf {
   }
 
   /**
-   * Adds a file; another one of its snapshot goes.
+   * Adds an entry, retiring any other entry for the same snapshot.
    *
-   * @return what is to be closed
+   * @return the entries to close
    */
   List<HotEntry> add(HotEntry entry) {
     HotEntry replaced = entries.put(entry.key(), entry);
@@ -61,9 +61,9 @@ final class HotShelf {
   }
 
   /**
-   * Takes a file away.
+   * Retires an entry.
    *
-   * @return what is to be closed
+   * @return the entries to close
    */
   List<HotEntry> retire(HotEntry entry) {
     entries.remove(entry.key(), entry);
@@ -72,26 +72,25 @@ final class HotShelf {
   }
 
   /**
-   * A reader has left.
+   * Releases an entry for one reader.
    *
-   * @return what is to be closed
+   * @return the entries to close
    */
   List<HotEntry> leave(HotEntry entry) {
     entry.leave();
     return entry.isOver() ? List.of(entry) : List.of();
   }
 
-  /** The file of what was to be closed is gone. */
+  /** Frees the space of a closed entry after its file has been deleted. */
   void forget(HotEntry entry) {
     bytes -= entry.bytes();
   }
 
   /**
-   * Makes room for a file by taking away what nobody reads, what was read the longest time ago
-   * first.
+   * Makes room for a new file by evicting idle entries, least recently used first.
    *
-   * @param bytesMax of all files
-   * @return what is to be closed; null when there cannot be so much room, and all stays
+   * @param bytesMax the size limit for all files
+   * @return the entries to close; null, with nothing evicted, if not enough space can be freed
    */
   @Nullable List<HotEntry> makeRoom(long needed, long bytesMax) {
     long missing = bytes + needed - bytesMax;
@@ -112,10 +111,10 @@ final class HotShelf {
   }
 
   /**
-   * Takes away what nobody has read for a while, of snapshots that are not their tables' any more.
+   * Retires entries for superseded snapshots that have not been read recently.
    *
-   * @param current snapshots by table
-   * @return what is to be closed
+   * @param current the current snapshot ID of each table
+   * @return the entries to close
    */
   List<HotEntry> retireFormer(Map<String, Long> current, long usedBeforeNanos) {
     List<HotEntry> gone = new ArrayList<>();
