@@ -19,21 +19,25 @@ import org.duckdb.DuckDBResultSet;
 import org.duckdb.ProfilerPrintFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the statement of a session and hands its batches over as they are made. */
+/** Executes a session's statement and streams its Arrow batches to a sink as they are produced. */
 public final class ArrowRun {
-  /** Rows of a batch: large enough for 7 million rows a second, small enough to flow. */
+  /**
+   * Rows per batch: large enough to reach 7 million rows per second, small enough for streaming.
+   */
   private static final long BATCH_ROWS = 65_536;
 
-  /** What the driver says instead of the failure. */
+  /** The generic message that the JDBC driver reports in place of the real error. */
   private static final String HIDDEN = "Invalid result set";
 
   private ArrowRun() {}
 
   /**
-   * @param parameters of the statement, in order
-   * @param allocator of the batches
-   * @throws WeirException the statement's failure
-   * @throws IOException the sink's
+   * Executes the statement and returns its profile.
+   *
+   * @param parameters parameter values, in order
+   * @param allocator allocates the batches
+   * @throws WeirException if the statement fails
+   * @throws IOException if the sink fails
    */
   public static RunProfile run(
       DuckSession session,
@@ -59,7 +63,7 @@ public final class ArrowRun {
     } catch (SQLException e) {
       throw session.failure(revealed(session, parameters, e));
     } catch (IOException e) {
-      // The engine's failures in the middle of a result come as the reader's.
+      // DuckDB errors in the middle of a result surface as IOExceptions of the Arrow reader.
       if (watched.failed) {
         throw e;
       }
@@ -68,8 +72,9 @@ public final class ArrowRun {
   }
 
   /**
-   * The driver loses the failure of a statement that fails before its first row when results are
-   * streamed. Running it once more the other way brings it to light, as early as the first time.
+   * Recovers the real error of a statement. With streamed results, the JDBC driver loses an error
+   * that occurs before the first row. Running the statement again through {@code query()} exposes
+   * the error, and fails just as early.
    */
   private static SQLException revealed(
       DuckSession session, List<@Nullable Object> parameters, SQLException hidden) {
@@ -100,7 +105,7 @@ public final class ArrowRun {
     return RunProfile.parse(session.connection().getProfilingInformation(ProfilerPrintFormat.JSON));
   }
 
-  /** Tells the sink's failures from the reader's. */
+  /** Records whether an exception came from the sink, to distinguish it from the reader's. */
   private static final class WatchedSink implements BatchSink {
     private final BatchSink sink;
     private boolean failed;

@@ -42,15 +42,15 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rows of data files are deleted without the file being rewritten, as small Parquet files of
- * row numbers that the SQL engine can join. Position deletes, deletion vectors and equality deletes
- * all become row numbers, once for a data file and what belongs to it. Thread-safe.
+ * Materializes merge-on-read deletes as small Parquet files of row numbers that DuckDB can join.
+ * Position deletes, deletion vectors and equality deletes are all converted to row numbers, once
+ * for each combination of a data file and its delete files. Thread-safe.
  */
 public final class DeletedRows {
-  /** The column with the number of a deleted row, from 0. */
+  /** Name of the column that holds the zero-based number of a deleted row. */
   public static final String ROW = "weir_deleted_row";
 
-  /** Longer than any statement runs: a file that one uses is not deleted. */
+  /** Longer than any statement can run, so that a file does not expire while in use. */
   private static final Duration KEPT = Duration.ofHours(2);
 
   private static final long BYTES_MAX = 1L << 30;
@@ -81,10 +81,10 @@ public final class DeletedRows {
   }
 
   /**
-   * One that has made nothing yet; what an earlier process left in its folder is deleted.
+   * Creates an empty instance and deletes files that an earlier process left in the directory.
    *
    * @param io reads deletion vectors
-   * @param folder that the SQL engine may read and write
+   * @param folder a directory that DuckDB may read and write
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static DeletedRows open(DuckEngine engine, FilePlaces places, FileIO io, Path folder) {
@@ -101,9 +101,9 @@ public final class DeletedRows {
   }
 
   /**
-   * The file with the numbers of a data file's deleted rows.
+   * Returns the path of the file that lists a data file's deleted rows, creating it if necessary.
    *
-   * @param deletes what says so; at least one
+   * @param deletes the delete files that apply to the data file; not empty
    * @throws WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE, DISK_FULL, UNAVAILABLE,
    *     CANCELLED
    */
@@ -155,13 +155,16 @@ public final class DeletedRows {
     if (delete.format() != FileFormat.PARQUET) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "table " + table.name() + " has deletes in " + delete.format() + " files",
-          "Weir reads deletes in Parquet and deletion vectors; compact the table with the engine"
-              + " that wrote them.");
+          "table "
+              + table.name()
+              + " has delete files in the unsupported format "
+              + delete.format(),
+          "Weir reads only Parquet delete files and deletion vectors. Compact the table"
+              + " with the engine that wrote the deletes.");
     }
   }
 
-  /** By the columns that have to be equal. */
+  /** Groups the equality delete files by their equality field IDs. */
   private static Map<List<Integer>, List<DeleteFile>> equalityDeletes(List<DeleteFile> deletes) {
     return deletes.stream()
         .filter(delete -> delete.content() == FileContent.EQUALITY_DELETES)
@@ -173,9 +176,9 @@ public final class DeletedRows {
   }
 
   /**
-   * Numbers of the rows that have the same values as one in the deletes.
+   * Returns a query for the numbers of the rows that match an equality delete.
    *
-   * @param names of the file's columns when it lacks field ids; null: it has them
+   * @param names the data file's column names if it lacks field IDs; otherwise null
    */
   private String rowsWith(
       ResolvedTable table,
@@ -213,7 +216,7 @@ public final class DeletedRows {
     return "k" + field.fieldId();
   }
 
-  /** The value of a key column in the rows of a data file, which need not store the column. */
+  /** Returns the SQL expression for a key column of a data file, which may not store the column. */
   private static String keyValue(
       ResolvedTable table, DataFile file, @Nullable List<String> names, NestedField field) {
     String value = ManifestFacts.partitionValue(table, file, field);
@@ -228,7 +231,7 @@ public final class DeletedRows {
     return "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ") AS " + keyName(field);
   }
 
-  /** A column that rows are deleted by; the table may have lost it since. */
+  /** Finds an equality delete column, which may since have been dropped from the table. */
   private static NestedField column(ResolvedTable table, int id) {
     List<Schema> schemas = new ArrayList<>(List.of(table.schema()));
     schemas.addAll(table.metadata().schemas().reversed());
@@ -240,8 +243,10 @@ public final class DeletedRows {
             () ->
                 new WeirException(
                     ErrorCode.STATEMENT_NOT_SUPPORTED,
-                    "rows of table " + table.name() + " are deleted by a field inside of a column",
-                    "Compact the table with the engine that deleted them."));
+                    "table "
+                        + table.name()
+                        + " has equality deletes on a nested field, which is not supported",
+                    "Compact the table with the engine that wrote the deletes."));
   }
 
   private List<PositionDeleteIndex> vectors(List<DeleteFile> deletes) throws IOException {

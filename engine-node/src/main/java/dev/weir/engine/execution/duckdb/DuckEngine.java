@@ -22,14 +22,15 @@ import java.util.UUID;
 import org.duckdb.DuckDBConnection;
 
 /**
- * The one DuckDB of a node: in memory, without extensions, files outside of its folders, network or
- * a configuration that anybody could change. Connections are kept and lent. Thread-safe.
+ * The node's single DuckDB instance and its connection pool. DuckDB runs in memory with a locked
+ * configuration, no extension loading, no network access and no access to files outside its
+ * directories. Thread-safe.
  */
 public final class DuckEngine implements SyntaxReader, AutoCloseable {
-  /** Idle connections that are kept; each costs little, so that the limit is generous. */
+  /** Maximum number of idle pooled connections. Generous because connections are cheap. */
   private static final int IDLE_MAX = 64;
 
-  /** What the engine may have ready of a result while what was ready before is being sent. */
+  /** How much of a result DuckDB may buffer while earlier batches are being sent. */
   private static final String STREAM_AHEAD = "16MB";
 
   private final Properties properties;
@@ -51,10 +52,10 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
   }
 
   /**
-   * Starts it. What an earlier process left in the spill folder is deleted.
+   * Starts DuckDB and deletes files that an earlier process left in the spill directory.
    *
-   * @param dataFolders that views and Weir's own code may read and write; the staging folder is one
-   *     of them
+   * @param dataFolders directories that views and Weir's own statements may read and write, in
+   *     addition to the staging directory
    */
   public static DuckEngine start(EngineConfig config, List<Path> dataFolders) {
     try {
@@ -68,7 +69,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
       String url = "jdbc:duckdb::memory:weir-" + UUID.randomUUID();
       Properties properties = new Properties();
       properties.setProperty("jdbc_stream_results", "true");
-      // A defect in one query must not close the engine for all others.
+      // A fatal error in one query must not invalidate the database for all other queries.
       properties.setProperty("disable_database_invalidation", "true");
       DuckDBConnection root =
           DriverManager.getConnection(url, properties).unwrap(DuckDBConnection.class);
@@ -80,7 +81,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
       return new DuckEngine(url, properties, root, config.sqlEngine());
     } catch (SQLException e) {
       throw new WeirException(
-          ErrorCode.INTERNAL, "the SQL engine does not start: " + e.getMessage(), null, e);
+          ErrorCode.INTERNAL, "the SQL engine failed to start: " + e.getMessage(), null, e);
     } catch (IOException e) {
       throw ScratchFolder.unusable(config.stagingFolder(), e);
     }
@@ -90,8 +91,8 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     EngineConfig.SqlEngine limits = config.sqlEngine();
     return List.of(
         "SET threads = " + limits.threads(),
-        // Threads take turns with the parts of a query, and queries with one another. Without it
-        // the thread that asked spins, a whole processor's time, while others have all the parts.
+        // Time-slices tasks among threads and queries. Without this setting, the calling thread
+        // spins on a full core while other threads hold all the tasks.
         "SET scheduler_process_partial = true",
         "SET memory_limit = '" + limits.memoryBytesMax() + "B'",
         "SET temp_directory = " + SqlText.string(config.spillFolder().toAbsolutePath().toString()),
@@ -116,7 +117,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     return budget;
   }
 
-  /** A connection for one thread. It is given back with {@link #giveBack}. */
+  /** Borrows a connection for use by one thread. Return it with {@link #giveBack}. */
   DuckDBConnection lend() throws SQLException {
     synchronized (idle) {
       DuckDBConnection connection = idle.pollFirst();
@@ -139,7 +140,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     return connection;
   }
 
-  /** A lent connection is not used for a while, but stays where it is. */
+  /** Marks a borrowed connection as parked: its holder retains it but is not using it. */
   void rest(DuckDBConnection connection) {
     synchronized (idle) {
       lent--;
@@ -151,7 +152,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     close(connection);
   }
 
-  /** A connection that rested is used again. */
+  /** Marks a parked connection as in use again. */
   void wake(DuckDBConnection connection) {
     synchronized (idle) {
       lent++;
@@ -159,14 +160,14 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     }
   }
 
-  /** Connections that are lent and not given back yet; those that rest are not counted. */
+  /** Returns the number of borrowed connections, excluding parked connections. */
   public int lent() {
     synchronized (idle) {
       return lent;
     }
   }
 
-  /** Takes a connection back; a broken one is closed. */
+  /** Returns a connection to the pool, or closes it if it is not usable. */
   void giveBack(DuckDBConnection connection, boolean usable) {
     synchronized (idle) {
       lent--;
@@ -182,7 +183,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     try {
       connection.close();
     } catch (SQLException e) {
-      throw new IllegalStateException("closing a connection never fails", e);
+      throw new IllegalStateException("failed to close a DuckDB connection", e);
     }
   }
 

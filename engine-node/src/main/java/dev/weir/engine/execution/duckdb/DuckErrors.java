@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL engine's failures as Weir's: by the type that the engine gives them. Pure. */
+/** Translates DuckDB errors to Weir errors based on DuckDB's exception type. Stateless. */
 public final class DuckErrors {
-  /** Paths of data files, which are nobody's business. */
+  /** Matches file paths, whose directories must not be exposed to users. */
   private static final Pattern PATHS = Pattern.compile("(?:[A-Za-z]:)?/[^\\s'\"]*/([^\\s'\"/]+)");
 
-  /** What the Parquet reader says of pages that are none. */
+  /** Matches the Parquet reader's messages for corrupt pages. */
   private static final Pattern UNREADABLE =
       Pattern.compile("TProtocolException|[Dd]ecompression fail");
 
@@ -22,21 +22,25 @@ public final class DuckErrors {
 
   private DuckErrors() {}
 
-  /** Turns a byte range of the text that the engine ran into a place in what the user wrote. */
+  /**
+   * Maps a byte range of the SQL that DuckDB ran to a position in the user's original statement.
+   */
   @FunctionalInterface
   public interface Places {
     @Nullable SourcePosition at(int byteOffset, int byteLength);
   }
 
-  /** A failure of a statement of Weir's own, whose places mean nothing to the user. */
+  /** Translates the error of an internal statement, whose positions mean nothing to the user. */
   public static WeirException plain(SQLException e) {
     return of(e, (offset, length) -> null, false);
   }
 
   /**
-   * @param places of the statement that failed
-   * @param hideValues when rows or values are hidden from the caller: then no value may show in a
-   *     message
+   * Translates the error of a user's statement.
+   *
+   * @param places maps error positions to the user's text
+   * @param hideValues true if a policy hides rows or values from the caller, in which case messages
+   *     must not contain data values
    */
   public static WeirException of(SQLException e, Places places, boolean hideValues) {
     EngineError error = EngineError.of(e);
@@ -46,7 +50,7 @@ public final class DuckErrors {
       return new WeirException(ErrorCode.INTERNAL, "the SQL engine failed: " + raw, null, e);
     }
     ErrorCode code = code(type, error, raw);
-    // The first line says it; what follows are candidates, which become the hint.
+    // The first line is the error. Later lines list candidates, which become the hint.
     String message = PATHS.matcher(raw.lines().findFirst().orElse(raw)).replaceAll("$1");
     if (hideValues && (code == ErrorCode.VALUE_ERROR || code == ErrorCode.TYPE_MISMATCH)) {
       message = "a value cannot be converted or computed";
@@ -88,7 +92,8 @@ public final class DuckErrors {
   }
 
   private static ErrorCode binderCode(EngineError error, String message) {
-    // The subtype is the last field, which a cut takes away.
+    // The subtype is the last JSON field and is lost if the error is truncated, so also match the
+    // message.
     if (error.find("error_subtype").equals("COLUMN_NOT_FOUND")
         || message.startsWith("Referenced column")
         || message.startsWith("Referenced table")
@@ -107,23 +112,27 @@ public final class DuckErrors {
   private static @Nullable String hint(ErrorCode code, String message) {
     return switch (code) {
       case COLUMN_NOT_FOUND -> candidates(message);
-      case TYPE_MISMATCH -> "Add a CAST so that the types agree.";
+      case TYPE_MISMATCH -> "Add a CAST so that the types match.";
       case OUT_OF_MEMORY ->
           "Read fewer rows or columns, or give the cluster more memory or spill space.";
-      case DISK_FULL -> "Free space on the disk of the spill folder, or read fewer rows.";
+      case DISK_FULL ->
+          "Free up space on the disk that holds the spill directory, or read fewer rows.";
       case CORRUPT_DATA_FILE ->
-          "A data file of the table is missing or damaged; read an older snapshot with AT, or"
-              + " restore it.";
+          "A data file of the table is missing or corrupt. Restore the file, or read an"
+              + " older snapshot with AT.";
       default -> null;
     };
   }
 
-  /** The names that the engine suggests in place of the last one of its first line. */
+  /**
+   * Builds a hint from the names that DuckDB suggests for the last quoted name on the first line of
+   * its message.
+   */
   private static @Nullable String candidates(String message) {
     List<String> wrong = names(message.lines().findFirst().orElse(""));
     List<String> known =
         names(message.lines().filter(line -> line.startsWith("Candidate")).findFirst().orElse(""));
-    // The engine finds something near to every name, even to one of a single letter.
+    // DuckDB suggests a match for every name, but its suggestions for very short names are noise.
     boolean guess = wrong.isEmpty() || wrong.getLast().length() < SUGGESTED_LENGTH_MIN;
     return known.isEmpty() || guess ? null : "Did you mean " + String.join(", ", known) + "?";
   }

@@ -27,7 +27,7 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBPreparedStatement;
 import org.jspecify.annotations.Nullable;
 
-/** A lent connection that looks at the views of one statement. */
+/** A borrowed DuckDB connection whose search path points to the views of one statement. */
 public final class DuckSession implements SqlSession {
   private final DuckEngine engine;
   private final ViewSets viewSets;
@@ -113,16 +113,19 @@ public final class DuckSession implements SqlSession {
     return OrderedColumns.of(parsed, namespace, plan.resolution());
   }
 
-  /** As {@link StatementColumns#names}. */
+  /**
+   * Returns the columns that the statement uses from each table; see {@link
+   * StatementColumns#names}.
+   */
   Map<String, List<String>> tableColumns() {
     return StatementColumns.names(parsed, namespace, plan.resolution());
   }
 
   /**
-   * Claims memory and spill space for the statement until the session is closed. Called at most
-   * once.
+   * Claims memory and spill space for the statement until the session is closed. Must be called at
+   * most once.
    *
-   * @param cluster whose limits apply; null: only those of the node
+   * @param cluster the cluster whose limits apply; null to apply only the node's limits
    */
   public void claim(@Nullable ClusterDefinition cluster) {
     claim = engine.budget().claim(cluster);
@@ -135,7 +138,7 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** The connection is reused, so it must not keep the limit. */
+  /** Releases the claim and resets the memory limit, because the connection is reused. */
   private void releaseClaim() {
     if (claim == null) {
       return;
@@ -150,7 +153,10 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** Sets the session time zone until the session is closed. Called before it is prepared. */
+  /**
+   * Sets the session time zone until the session is closed. Must be called before the statement is
+   * prepared.
+   */
   void useTimeZone(ZoneId zone) {
     if (zone.equals(ZoneOffset.UTC)) {
       return;
@@ -167,7 +173,7 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** The connection is reused, so it must not keep the time zone. */
+  /** Resets the time zone, because the connection is reused. */
   private void resetTimeZone() {
     try {
       if (zoned) {
@@ -184,17 +190,20 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** Bytes of data files that had to come to this machine for it. */
+  /** Returns the number of data file bytes that were downloaded for this statement. */
   public long bytesFetched() {
     return files.bytesFetched();
   }
 
-  /** What the statement has to read. */
+  /** Returns the plan of the files that the statement reads. */
   public StatementPlan plan() {
     return plan;
   }
 
-  /** The statement, bound and planned by the engine: once, until the session is closed. */
+  /**
+   * Returns the statement, bound and planned by DuckDB. It is prepared once and cached until the
+   * session is closed.
+   */
   PreparedStatement prepared() throws SQLException {
     if (prepared == null) {
       prepared = connection.prepareStatement(sql());
@@ -208,8 +217,10 @@ public final class DuckSession implements SqlSession {
   }
 
   /**
-   * @param ran what the engine was given
-   * @param before chars that stood in front of it
+   * Translates a DuckDB error, and marks the connection unusable after an internal error.
+   *
+   * @param ran the text that DuckDB ran
+   * @param before length of any prefix that preceded {@code ran}
    */
   private WeirException failure(SQLException e, EditedText ran, int before) {
     WeirException failure =
@@ -219,11 +230,10 @@ public final class DuckSession implements SqlSession {
   }
 
   /**
-   * After a failure of the engine itself, or one to read a file, doubts what the statement read on
-   * this machine's disks beside the data files themselves: tables in the engine's own format, which
-   * nobody reads any more, and copies of files, which are looked at again.
+   * After an internal DuckDB error or a file read error, invalidates the local copies that the
+   * statement read: hot tier tables are discarded and cached files are verified again.
    *
-   * @return whether there was any, so that the statement may well succeed without
+   * @return whether the statement used any local copy, in which case a retry may succeed
    */
   public boolean doubtCopies(WeirException failure) {
     if (failure.code() != ErrorCode.INTERNAL && failure.code() != ErrorCode.CORRUPT_DATA_FILE) {
@@ -233,17 +243,20 @@ public final class DuckSession implements SqlSession {
     return files.doubt() || !hot.isEmpty();
   }
 
-  /** The statement that runs from now on, whose progress can be asked for. */
+  /** Registers the statement that is about to run, so that its progress can be queried. */
   synchronized void running(Statement statement) {
     run = statement instanceof DuckDBPreparedStatement duck ? duck : null;
   }
 
-  /** Nothing runs any more. */
+  /** Unregisters the running statement. */
   synchronized void stopped() {
     run = null;
   }
 
-  /** How much of what runs is done, 0 to 100, or -1 when that is not known. From any thread. */
+  /**
+   * Returns the running statement's progress from 0 to 100, or -1 if unknown. May be called from
+   * any thread.
+   */
   public synchronized double percent() {
     if (run == null) {
       return -1;
@@ -284,7 +297,7 @@ public final class DuckSession implements SqlSession {
       if (closed) {
         return;
       }
-      // From here on nobody interrupts: what follows must not fail.
+      // Prevents further interrupts, which would make the cleanup below fail.
       closed = true;
     }
     try {
@@ -300,7 +313,7 @@ public final class DuckSession implements SqlSession {
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     } finally {
-      // Last: until here the engine may have had them open.
+      // Release the files last, because DuckDB may have them open until here.
       hot.forEach(HotTables.Lease::close);
       files.close();
     }

@@ -7,9 +7,9 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** A result as events. Used by one thread. */
+/** Sends a query result to the gateway as run events. Not thread-safe. */
 final class EventSink implements BatchSink {
-  /** Larger batches are cut, so that few bytes wait for a slow gateway. */
+  /** Larger batches are split, so that little data is buffered for a slow gateway. */
   private static final long MESSAGE_BYTES = 4L << 20;
 
   private final EventStream events;

@@ -7,9 +7,9 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
- * The events of one run on their way to the gateway, as fast as it takes them. Sending blocks while
- * it does not, so it must not happen on the thread of the call: that is the one on which gRPC says
- * that the gateway is ready again. Thread-safe.
+ * Streams the events of one run to the gateway with flow control. Sending blocks until the gateway
+ * is ready, so it must not happen on the gRPC call's thread, which delivers the readiness
+ * notification. Thread-safe.
  */
 final class EventStream {
   private final ServerCallStreamObserver<RunEvent> observer;
@@ -18,7 +18,9 @@ final class EventStream {
   private boolean ended;
 
   /**
-   * @param gone called when the gateway does not want the run any more
+   * Creates the stream.
+   *
+   * @param gone invoked when the gateway cancels the call
    */
   EventStream(ServerCallStreamObserver<RunEvent> observer, Runnable gone) {
     this.observer = observer;
@@ -40,9 +42,9 @@ final class EventStream {
   }
 
   /**
-   * Sends an event when the gateway takes it.
+   * Sends an event, blocking until the gateway is ready to receive it.
    *
-   * @throws WeirException CANCELLED when the gateway has gone
+   * @throws WeirException CANCELLED if the gateway has cancelled the call or disconnected
    */
   synchronized void send(RunEvent event) {
     try {
@@ -54,19 +56,20 @@ final class EventStream {
       cancelled = true;
     }
     if (cancelled) {
-      throw new WeirException(ErrorCode.CANCELLED, "the gateway has gone");
+      throw new WeirException(
+          ErrorCode.CANCELLED, "the gateway cancelled the query or disconnected");
     }
     observer.onNext(event);
   }
 
-  /** Sends an event that nobody misses, if the gateway takes it now. */
+  /** Sends an optional event if the gateway is ready, and drops the event otherwise. */
   synchronized void offer(RunEvent event) {
     if (!cancelled && !ended && observer.isReady()) {
       observer.onNext(event);
     }
   }
 
-  /** The last event. */
+  /** Sends the final event and completes the call. */
   synchronized void end(RunEvent event) {
     if (!cancelled && !ended) {
       ended = true;
@@ -75,7 +78,7 @@ final class EventStream {
     }
   }
 
-  /** Ends it without an answer. */
+  /** Ends the call with an error status instead of a result. */
   synchronized void fail(Status status) {
     if (!cancelled && !ended) {
       ended = true;

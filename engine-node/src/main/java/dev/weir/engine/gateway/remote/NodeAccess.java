@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeAccess(PartToken token, @Nullable PartTls tls, String name) {
 
-  /** In plaintext, as inside one machine. */
+  /** Returns settings for plaintext connections, for use within a single machine. */
   public static NodeAccess plaintext(PartToken token) {
     return new NodeAccess(token, null, "");
   }

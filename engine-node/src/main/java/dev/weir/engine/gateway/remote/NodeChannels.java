@@ -8,21 +8,22 @@ import io.netty.channel.ChannelOption;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Connections to compute nodes. Stateless. */
+/** Opens gRPC channels to compute nodes. Stateless. */
 final class NodeChannels {
-  /** Longer than for other parts: a node may be busy with all that its machine has. */
+  /** Longer than for other components, because a compute node may be saturating its machine. */
   private static final long ANSWERED_WITHIN_SECONDS = 5;
 
-  /** A row of a result comes in one message. */
+  /** Large because a single result row cannot be split across messages. */
   private static final int MESSAGE_BYTES_MAX = 1 << 30;
 
   private NodeChannels() {}
 
   /**
-   * To one node; the caller closes it.
+   * Opens a channel to a node. The caller must shut it down.
    *
-   * @param tls of both ends; null: plaintext
-   * @param name that its certificate has to be good for, whatever its address; with TLS only
+   * @param tls mutual TLS settings; null for plaintext
+   * @param name host name that the node's certificate must be valid for, regardless of its address;
+   *     used only with TLS
    */
   static ManagedChannel open(String host, int port, @Nullable PartTls tls, String name) {
     NettyChannelBuilder channel =

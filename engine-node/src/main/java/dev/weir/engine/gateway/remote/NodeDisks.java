@@ -14,12 +14,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Data files on the disks of the other nodes of a cluster. Thread-safe. */
+/** Reads data files from the disk caches of the cluster's other nodes. Thread-safe. */
 public final class NodeDisks implements Neighbours, AutoCloseable {
   private static final int NODES_MAX = 100;
   private static final Duration KEPT = Duration.ofMinutes(10);
 
-  /** The object store has them, too, and seldom takes longer. */
+  /** Short because the object store has the same files and is rarely slower than this. */
   private static final long ANSWERED_WITHIN_MILLIS = 500;
 
   private final PartToken token;
@@ -55,7 +55,8 @@ public final class NodeDisks implements Neighbours, AutoCloseable {
           .getBytes()
           .toByteArray();
     } catch (StatusRuntimeException e) {
-      // Most often it does not have them. Whatever it is, the object store is asked.
+      // Usually the peer has not cached the range. On any failure the caller reads from the object
+      // store.
       return null;
     }
   }

@@ -13,14 +13,20 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells meta again and again that this node lives. Thread-safe. */
+/** Periodically renews this node's lease with the meta service. Thread-safe. */
 final class NodeLease implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLease.class);
 
-  /** One renewal that is not answered leaves time for another within the lease. */
+  /**
+   * A renewal times out after this fraction of the lease, which leaves time to retry before the
+   * lease expires.
+   */
   private static final int PATIENCE = 3;
 
-  /** A new node that meta does not know gets no queries, though some may be waiting for it. */
+  /**
+   * Retry interval until the first renewal succeeds. Short because an unregistered node gets no
+   * queries, although some may be waiting for it.
+   */
   private static final long AGAIN_MILLIS = 500;
 
   private final MetaServiceBlockingStub meta;
@@ -33,14 +39,16 @@ final class NodeLease implements AutoCloseable {
           Thread.ofPlatform().daemon().name("node-lease").factory());
   private volatile boolean accepting = true;
 
-  /** Whether meta has ever answered. For the timer's thread. */
+  /** Whether a renewal has ever succeeded. Accessed only by the timer thread. */
   private boolean known;
 
-  /** Whether the lease was ended. Guarded by this. */
+  /** Whether the lease has been released. Guarded by {@code this}. */
   private boolean left;
 
   /**
-   * @param running queries that run on the node
+   * Creates the lease.
+   *
+   * @param running supplies the number of queries running on the node
    */
   private NodeLease(
       MetaServiceBlockingStub meta,
@@ -55,7 +63,7 @@ final class NodeLease implements AutoCloseable {
     this.running = running;
   }
 
-  /** Begins at once, and goes on whether meta answers or not. */
+  /** Starts renewing immediately, and continues even while the meta service is unreachable. */
   static NodeLease start(
       MetaServiceBlockingStub meta,
       ComputeConfig config,
@@ -73,17 +81,23 @@ final class NodeLease implements AutoCloseable {
     try {
       var unused = timer.schedule(this::keep, pause, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
-      // The lease has ended meanwhile.
+      // The lease was closed concurrently.
     }
   }
 
-  /** Says that the node takes no more queries, and returns when meta knows or does not answer. */
+  /**
+   * Reports that the node no longer accepts queries. Returns once the meta service has responded or
+   * the call has failed.
+   */
   void drain() {
     accepting = false;
     boolean unused = renew(config.leaseMillis());
   }
 
-  /** One at a time, so that what is said last arrives last. False when meta did not answer. */
+  /**
+   * Renews the lease and returns false if the call failed. Synchronized so that the latest state
+   * reaches the meta service last.
+   */
   private synchronized boolean renew(int ttlMillis) {
     if (left) {
       return true;
@@ -110,7 +124,7 @@ final class NodeLease implements AutoCloseable {
     }
   }
 
-  /** Ends the lease. */
+  /** Releases the lease. */
   @Override
   public void close() {
     boolean unused = renew(0);

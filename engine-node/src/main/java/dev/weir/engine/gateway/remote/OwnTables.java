@@ -10,10 +10,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tells, as the nodes are now, whether queries of a table come to one of them while its cluster has
- * little to do: gateways place them by the same rule. A table is named by its uuid.
+ * Supplies a predicate on table UUIDs that tests whether a table's queries are routed to a given
+ * node, assuming the current nodes and an idle cluster. Uses the same placement rule as the
+ * gateways.
  *
- * @param address of the node, {@code host:port}
+ * @param address the node's {@code host:port}
  */
 public record OwnTables(MetaServiceBlockingStub meta, String cluster, String address)
     implements Supplier<Predicate<String>> {

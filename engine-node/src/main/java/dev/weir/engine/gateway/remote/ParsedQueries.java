@@ -5,16 +5,18 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 
-/** Queries by their text, parsed once. Bounded. Thread-safe. */
+/** A bounded cache of parsed queries, keyed by SQL text. Thread-safe. */
 public final class ParsedQueries {
-  /** A tree of Jackson nodes takes about so many bytes for each char of its JSON. */
+  /** Approximate heap size of a Jackson tree per character of its JSON. */
   private static final int BYTES_PER_TREE_CHAR = 4;
 
   private final StatementParser parser;
   private final Cache<String, ParsedStatement> parsed;
 
   /**
-   * @param bytesMax of all that are kept
+   * Creates the cache.
+   *
+   * @param bytesMax limit on the estimated total size of the cached queries
    */
   public ParsedQueries(StatementParser parser, long bytesMax) {
     this.parser = parser;
@@ -26,9 +28,10 @@ public final class ParsedQueries {
   }
 
   /**
-   * The query of that text.
+   * Returns the parsed query, from the cache if possible.
    *
-   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR and whatever else it is refused for
+   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR, or any other error with which the
+   *     parser rejects the query
    */
   public ParsedStatement parse(String sql) {
     return parsed.get(sql, parser::parse);

@@ -10,19 +10,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which node runs a query: rendezvous hashing, so that queries of the same tables meet warm caches
- * and a node that comes or goes moves no more than its share; with bounded load, so that no node
- * has much more to do than the others. Pure.
+ * Chooses the node for a query by rendezvous hashing with bounded load. Queries on the same tables
+ * reach warm caches, adding or removing a node moves only that node's share, and no node gets much
+ * more work than the others. Stateless.
  */
 final class Placement {
-  /** How far above the average a node may be. */
+  /** Maximum load of a node, as a multiple of the average load. */
   private static final double LOAD_MAX = 1.25;
 
   private Placement() {}
 
   /**
-   * Nodes by the names that they are placed by: their seats, so that who comes for one that has
-   * gone gets its tables. A node that started again at its address is there once.
+   * Indexes nodes by placement name. The name is the node's slot, so that a replacement node
+   * inherits the tables of its predecessor. A node that restarted at the same address appears only
+   * once.
    */
   static Map<String, ComputeNode> bySeat(Collection<ComputeNode> nodes) {
     Map<String, ComputeNode> byAddress = new TreeMap<>();
@@ -32,7 +33,7 @@ final class Placement {
     Map<String, ComputeNode> bySeat = new TreeMap<>();
     byAddress.forEach(
         (address, node) -> {
-          // Two may have the same one for a moment, and one of an older meta node has none.
+          // Two nodes may briefly share a slot, and an older meta service assigns no slots.
           if (bySeat.putIfAbsent("seat " + node.getSeat(), node) != null) {
             bySeat.put(address, node);
           }
@@ -44,16 +45,16 @@ final class Placement {
     return one.getRenewedEpochMillis() >= other.getRenewedEpochMillis() ? one : other;
   }
 
-  /** {@code host:port}. */
+  /** Returns the node's {@code host:port}. */
   static String address(ComputeNode node) {
     return node.getHost() + ":" + node.getPort();
   }
 
   /**
-   * The node for a query.
+   * Chooses the node for a query. Returns empty if there are no nodes.
    *
-   * @param key equal for queries that read the same tables
-   * @param running queries by node; empty: there is none
+   * @param key placement key, equal for queries that read the same tables
+   * @param running number of running queries per node
    */
   static Optional<String> choose(String key, Map<String, Integer> running) {
     int total = running.values().stream().mapToInt(Integer::intValue).sum();
@@ -64,8 +65,8 @@ final class Placement {
   }
 
   /**
-   * The other node that is most likely to have what such a query reads: where it would run if the
-   * chosen one had not just come, or had it not too much to do.
+   * Returns the peer most likely to have cached the query's files: the node that would run the
+   * query if the chosen node had not just joined, or the preferred node if that was overloaded.
    */
   static Optional<String> neighbour(String key, Collection<String> nodes, String chosen) {
     return order(key, nodes).filter(node -> !node.equals(chosen)).findFirst();
@@ -79,12 +80,18 @@ final class Placement {
                 .thenComparing(Comparator.naturalOrder()));
   }
 
-  /** Queries that a node may have when so many run on so many nodes. */
+  /**
+   * Returns the most queries that one node may run when {@code total} queries run on {@code nodes}
+   * nodes.
+   */
   static int loadMax(int total, int nodes) {
     return nodes == 0 ? 0 : (int) Math.ceil(LOAD_MAX * total / nodes);
   }
 
-  /** FNV-1a over both, and the last steps of MurmurHash3, without which near names stay near. */
+  /**
+   * Hashes key and node with FNV-1a, then applies the MurmurHash3 finalizer so that similar names
+   * get unrelated weights.
+   */
   private static long weight(String key, String node) {
     long hash = 0xcbf29ce484222325L;
     for (byte b : (key + '\0' + node).getBytes(StandardCharsets.UTF_8)) {

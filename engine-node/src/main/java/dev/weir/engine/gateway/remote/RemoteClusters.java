@@ -20,16 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clusters of compute nodes, each with a queue of its own. A query of a cluster without nodes waits
- * in its queue until one comes. Thread-safe.
+ * The clusters of remote compute nodes, each with its own admission queue. A query for a cluster
+ * without nodes stays queued until a node joins. Thread-safe.
  */
 public final class RemoteClusters implements Clusters {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteClusters.class);
 
-  /** How soon queries that wait for a node's coming go to it. */
+  /** Polling interval, which bounds how long queued queries take to reach a newly started node. */
   private static final long REFRESH_MILLIS = 200;
 
-  /** How long the connections to the nodes of a deleted cluster outlive its last query. */
+  /** How long channels to the nodes of a deleted cluster stay open after its last query. */
   private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
 
   private record Remote(Cluster cluster, ComputeNodes nodes) {}
@@ -45,11 +45,13 @@ public final class RemoteClusters implements Clusters {
           Thread.ofPlatform().daemon().name("compute-nodes").factory());
 
   /**
-   * @param config whose admission limits commands
-   * @param meta where nodes are listed
-   * @param access to the nodes
+   * Creates the clusters.
+   *
+   * @param config its admission limits apply to commands
+   * @param meta meta service, which lists the nodes
+   * @param access how to connect to the nodes
    * @param definitions the names and limits of the clusters
-   * @param allocator of results
+   * @param allocator allocates result batches
    */
   public RemoteClusters(
       EngineConfig config,
@@ -64,7 +66,8 @@ public final class RemoteClusters implements Clusters {
     this.allocator = allocator;
     EngineConfig.Admission limits = config.admission();
     this.commands = new Admission(limits.runningMax(), limits.queuedMax());
-    // There before its first query: auto-scaling wants to know that nothing is asked of it.
+    // Register the default cluster before its first query, so that the autoscaler sees zero demand
+    // for it.
     clusters.put(config.cluster(), open(config.cluster()));
     var unused =
         timer.scheduleWithFixedDelay(
@@ -104,7 +107,7 @@ public final class RemoteClusters implements Clusters {
           }
           admission.changed();
         } catch (RuntimeException e) {
-          // The next round tries again.
+          // The next scheduled refresh retries.
           LOG.error("compute.refresh", e);
         }
       } else if (definitions.isDeleted(remote.cluster().name())
@@ -120,7 +123,9 @@ public final class RemoteClusters implements Clusters {
     return List.copyOf(clusters.values().stream().map(Remote::cluster).toList());
   }
 
-  /** They run in the gateway itself, whatever the clusters have to do. */
+  /**
+   * Returns the admission queue for commands, which run in the gateway regardless of cluster load.
+   */
   @Override
   public Admission commands() {
     return commands;

@@ -24,7 +24,10 @@ import org.apache.arrow.memory.BufferAllocator;
 
 /** Runs queries on the compute nodes of a cluster. Thread-safe. */
 final class RemoteRunner implements StatementRunner {
-  /** By then the gateway itself has stopped the query; this is for a gateway that is gone. */
+  /**
+   * Added to the call's deadline. The gateway normally cancels the query first; the call's deadline
+   * only matters if the gateway has died.
+   */
   private static final long GRACE_MILLIS = 5_000;
 
   private final ComputeNodes nodes;
@@ -32,9 +35,11 @@ final class RemoteRunner implements StatementRunner {
   private final BufferAllocator allocator;
 
   /**
-   * @param nodes closed with this
-   * @param changed called when a node was lost
-   * @param allocator of the batches
+   * Creates the runner.
+   *
+   * @param nodes closed with this runner
+   * @param changed invoked when a node is lost
+   * @param allocator allocates result batches
    */
   RemoteRunner(ComputeNodes nodes, Runnable changed, BufferAllocator allocator) {
     this.nodes = nodes;
@@ -55,7 +60,10 @@ final class RemoteRunner implements StatementRunner {
     }
   }
 
-  /** Queries of the same tables go where those are warm; without tables they go anywhere. */
+  /**
+   * Returns the placement key. Queries on the same tables share a key and therefore warm caches;
+   * queries without tables are spread by query ID.
+   */
   private static String key(StatementTask task) {
     String tables =
         task.resolution().tables().stream()
@@ -81,19 +89,19 @@ final class RemoteRunner implements StatementRunner {
               .withDeadlineAfter(Math.max(1, millis), TimeUnit.MILLISECONDS)
               .run(TaskMessages.message(task, place.neighbour()));
       if (!read(events, watcher, result)) {
-        throw lost(place, result, new IOException("the stream has no end"));
+        throw lost(place, result, new IOException("the result stream ended without a final event"));
       }
     } catch (StatusRuntimeException e) {
       throw failure(e, watcher, place, result);
     } finally {
       watcher.stopper().leaveSession();
       call.detach(before);
-      // Whatever is still on its way is not wanted.
+      // Discard any events that are still in flight.
       call.cancel(null);
     }
   }
 
-  /** False when the stream broke off. */
+  /** Consumes the events. Returns false if the stream ended before the query finished. */
   private static boolean read(Iterator<RunEvent> events, Watcher watcher, ResultReader result)
       throws IOException {
     Progress progress = new Progress();
@@ -111,7 +119,7 @@ final class RemoteRunner implements StatementRunner {
         }
         case FAILURE -> throw TaskMessages.failure(event.getFailure());
         case EVENT_NOT_SET -> {
-          // One of a later release, which this one can do without.
+          // Ignore event types added by a later release.
         }
       }
     }
@@ -144,30 +152,31 @@ final class RemoteRunner implements StatementRunner {
       case UNAUTHENTICATED ->
           new WeirException(
               ErrorCode.UNAVAILABLE,
-              "compute node " + place.node() + " refuses this gateway: their tokens differ",
-              "Restart the parts of the warehouse that were started with an older token.",
+              "compute node " + place.node() + " rejected this gateway's internal token",
+              "Restart the warehouse components that were started with an older token.",
               e);
       case DEADLINE_EXCEEDED ->
           new WeirException(
               ErrorCode.DEADLINE_EXCEEDED,
-              "the query did not end by its deadline",
-              "Read less, or allow more time.",
+              "the query exceeded its deadline",
+              "Read less data, or increase the timeout.",
               e);
       case RESOURCE_EXHAUSTED, UNIMPLEMENTED, INVALID_ARGUMENT ->
           new WeirException(
               ErrorCode.INTERNAL,
-              "compute node "
+              "protocol error between this gateway and compute node "
                   + place.node()
-                  + " and this gateway do not understand each other: "
+                  + ": "
                   + e.getStatus(),
-              "The log of the node has the details.",
+              "See the compute node's log for details.",
               e);
       default -> throw lost(place, result, e);
     };
   }
 
   private NodeLostException lost(ComputeNodes.Place place, ResultReader result, Exception cause) {
-    // What the node said before it went must not make it be believed again.
+    // Refresh first, so that a lease renewal sent before the node failed does not mark it as alive
+    // again.
     nodes.refresh();
     place.lost();
     changed.run();
@@ -179,7 +188,7 @@ final class RemoteRunner implements StatementRunner {
     nodes.close();
   }
 
-  /** How far a node says it is. */
+  /** The progress last reported by the node. */
   private static final class Progress {
     private volatile double percent = -1;
 

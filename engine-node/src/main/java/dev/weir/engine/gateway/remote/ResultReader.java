@@ -13,8 +13,8 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a result on as it comes. Its sink hears of it with the first batch, so that until then
- * another node can make the result. Used by one thread.
+ * Forwards a compute node's result to a sink as it arrives. The sink is not started until the first
+ * batch, so that until then the query can be retried on another node. Not thread-safe.
  */
 final class ResultReader implements AutoCloseable {
   private final BufferAllocator allocator;
@@ -28,7 +28,7 @@ final class ResultReader implements AutoCloseable {
     this.sink = sink;
   }
 
-  /** Whether the sink has heard of it. */
+  /** Returns whether the sink has been started. */
   boolean started() {
     return started;
   }
@@ -56,16 +56,16 @@ final class ResultReader implements AutoCloseable {
     }
   }
 
-  /** Not an IOException: those are the sink's. */
+  /** Wraps a decoding error, because callers treat an IOException as a failure of the sink. */
   private static WeirException unreadable(IOException cause) {
     return new WeirException(
         ErrorCode.INTERNAL,
-        "a result of a compute node cannot be read: " + cause.getMessage(),
-        "Gateway and compute nodes are to be of the same release.",
+        "cannot read the result from the compute node: " + cause.getMessage(),
+        "Run the same Weir release on the gateway and the compute nodes.",
         cause);
   }
 
-  /** All of it has come. */
+  /** Completes the sink after the last batch. */
   void end() throws IOException {
     var unused = start();
     sink.end();
@@ -74,7 +74,7 @@ final class ResultReader implements AutoCloseable {
   private VectorSchemaRoot start() throws IOException {
     if (root == null) {
       if (schema == null) {
-        throw unreadable(new IOException("it has no schema"));
+        throw unreadable(new IOException("the result has no schema"));
       }
       root = VectorSchemaRoot.create(schema, allocator);
       started = true;

@@ -23,7 +23,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A gateway's task as a message, and back as far as the node needs it. Pure but for the time. */
+/**
+ * Converts a gateway's task to a protobuf message, and the message back to the parts that the node
+ * needs. Stateless, but reads the clock.
+ */
 final class TaskMessages {
   private TaskMessages() {}
 
@@ -78,7 +81,7 @@ final class TaskMessages {
         .build();
   }
 
-  /** The context of the query on the node, with the deadline by the node's clock. */
+  /** Rebuilds the query context on the node, with the deadline computed from the node's clock. */
   static QueryContext context(Task task) {
     TaskCaller caller = task.getCaller();
     QueryRequest request =
@@ -151,7 +154,7 @@ final class TaskMessages {
         return code;
       }
     }
-    // A node of a later release.
+    // The code is unknown, so it comes from a node of a later release.
     return ErrorCode.INTERNAL;
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters and filter values as messages. Pure. */
+/** Converts parameter and filter values to and from protobuf messages. Stateless. */
 final class TaskValues {
   private TaskValues() {}
 
@@ -37,7 +37,8 @@ final class TaskValues {
       case LocalDateTime time -> message.setTimestamp(time.toString());
       case Instant instant -> message.setInstant(instant.toString());
       default ->
-          throw new IllegalArgumentException("no parameter is a " + value.getClass().getName());
+          throw new IllegalArgumentException(
+              "unsupported parameter type: " + value.getClass().getName());
     }
     return message.build();
   }

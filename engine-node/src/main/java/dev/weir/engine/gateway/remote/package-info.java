@@ -1,4 +1,4 @@
-/** Queries on compute nodes: the gateway's side and the node's. */
+/** Query execution on compute nodes: both the gateway's client side and the node's server side. */
 @NullMarked
 package dev.weir.engine.gateway.remote;
 

@@ -12,8 +12,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that a client sends in parts, as a stream that another thread reads. The client is asked
- * for the next part when the last one was read, so that at most a few wait.
+ * Exposes a file that a client uploads in chunks as an input stream for another thread. A new chunk
+ * is requested only when one is consumed, so at most a few are buffered.
  */
 final class LoadReceiver extends InputStream implements StreamObserver<LoadPart> {
   private static final int WAITING_MAX = 4;
@@ -24,7 +24,7 @@ final class LoadReceiver extends InputStream implements StreamObserver<LoadPart>
   private boolean ended;
   private @Nullable Throwable broken;
 
-  /** To be called on the call's own thread, before it returns. */
+  /** Must be called on the gRPC call's thread before the handler returns. */
   LoadReceiver(ServerCallStreamObserver<?> client) {
     this.client = client;
     client.disableAutoRequest();
@@ -50,9 +50,9 @@ final class LoadReceiver extends InputStream implements StreamObserver<LoadPart>
   }
 
   /**
-   * The next part, or null behind the last.
+   * Returns the next chunk, or null after the last.
    *
-   * @throws IOException when the client broke off
+   * @throws IOException if the client aborted the upload
    */
   synchronized @Nullable LoadPart take() throws IOException {
     try {
@@ -61,10 +61,10 @@ final class LoadReceiver extends InputStream implements StreamObserver<LoadPart>
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the door is closing");
+      throw new InterruptedIOException("the gateway is shutting down");
     }
     if (broken != null) {
-      throw new IOException("the sender went away", broken);
+      throw new IOException("the client disconnected during the upload", broken);
     }
     LoadPart part = parts.poll();
     if (part != null) {

@@ -8,8 +8,8 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 
 /**
- * Bytes that go to a client in pieces, as fast as it takes them: writing waits while it does not.
- * For one writing thread, which is not the call's own.
+ * An output stream that sends bytes to a gRPC client in chunks, blocking while the client is not
+ * ready. Must be written by a single thread other than the gRPC call's thread.
  */
 final class PieceStream extends OutputStream {
   private static final int PIECE_BYTES = 256 << 10;
@@ -18,7 +18,7 @@ final class PieceStream extends OutputStream {
   private final byte[] piece = new byte[PIECE_BYTES];
   private int filled;
 
-  /** To be called on the call's own thread, before it returns. */
+  /** Must be called on the gRPC call's thread before the handler returns. */
   PieceStream(ServerCallStreamObserver<Piece> client) {
     this.client = client;
     client.setOnReadyHandler(this::wake);
@@ -50,7 +50,7 @@ final class PieceStream extends OutputStream {
     }
   }
 
-  /** Sends what is left and ends the call. */
+  /** Sends the remaining bytes and completes the call. */
   @Override
   public void close() throws IOException {
     if (filled > 0) {
@@ -69,13 +69,13 @@ final class PieceStream extends OutputStream {
     try {
       while (!client.isReady()) {
         if (client.isCancelled()) {
-          throw new IOException("the client went away");
+          throw new IOException("the client disconnected");
         }
         wait();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the door is closing");
+      throw new InterruptedIOException("the gateway is shutting down");
     }
   }
 }

@@ -18,9 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/** The gateway's door for parts in other processes. Listens until it is closed. */
+/** The gateway's gRPC server for components in other processes. Listens until closed. */
 public final class QueryDoor implements AutoCloseable {
-  /** Beyond every limit of the statements that come in it. */
+  /** Larger than any statement size limit, so that those limits apply first. */
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
   private static final long STOP_SECONDS = 5;
@@ -36,10 +36,10 @@ public final class QueryDoor implements AutoCloseable {
   }
 
   /**
-   * Opens the door.
+   * Starts the server.
    *
-   * @param token what callers must show
-   * @param others further services for parts
+   * @param token the internal token that callers must present
+   * @param others additional internal services to expose
    * @throws WeirException PORT_IN_USE
    */
   public static QueryDoor open(
@@ -65,25 +65,26 @@ public final class QueryDoor implements AutoCloseable {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
-          "the door for parts cannot listen on " + listen + ": " + e.getMessage(),
-          "Stop what listens there, or choose another port.",
+          "the gateway's internal gRPC server cannot listen on " + listen + ": " + e.getMessage(),
+          "Stop the process that uses the port, or choose another port.",
           e);
     }
   }
 
-  /** The port that it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.getPort();
   }
 
   /**
-   * Refuses queries and files from now on, and returns when none runs or comes any more and nobody
-   * asks about those that ran. A call about a query that was taken is answered meanwhile.
+   * Starts rejecting new queries and uploads, then waits until no query or transfer is active and
+   * clients have stopped polling. Requests about queries that were already accepted are still
+   * served.
    *
-   * @param running how many queries run or wait, whichever door they came by
-   * @param quiet who has a query asks about it again within this time, or has what is wanted
-   * @param max after which it returns in any case
-   * @return whether nothing is left to do
+   * @param running supplies the number of running and queued queries across all APIs
+   * @param quiet a client that makes no request for this long is assumed to have its result
+   * @param max the longest time to wait
+   * @return whether draining completed in time
    */
   public boolean drain(IntSupplier running, Duration quiet, Duration max) {
     queries.leave();
@@ -102,7 +103,7 @@ public final class QueryDoor implements AutoCloseable {
     }
   }
 
-  /** Ends its calls; queries go on. */
+  /** Shuts down the server and its calls. Running queries continue. */
   @Override
   public void close() {
     server.shutdown();

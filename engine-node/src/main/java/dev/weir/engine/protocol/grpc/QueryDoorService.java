@@ -45,7 +45,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The calls of the door. Each call runs on a virtual thread of its own, so it may wait. */
+/**
+ * Implements the gateway's internal gRPC API. Each call runs on its own virtual thread and may
+ * block.
+ */
 final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(QueryDoorService.class);
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -62,12 +65,12 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
     this.uploads = uploads;
   }
 
-  /** From now on queries and files are refused; about those that were taken is answered. */
+  /** Starts rejecting new queries and uploads. Requests about accepted queries are still served. */
   void leave() {
     leaving = true;
   }
 
-  /** Whether nobody has asked about a query for so long, and no bytes are on their way. */
+  /** Returns whether no transfer is active and no query has been requested for {@code nanos}. */
   boolean isQuiet(long nanos) {
     return transfers.get() == 0 && System.nanoTime() - askedNanos >= nanos;
   }
@@ -130,12 +133,15 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
   @Override
   public void follow(QueryName name, StreamObserver<QueryDocument> client) {
     ServerCallStreamObserver<QueryDocument> call = (ServerCallStreamObserver<QueryDocument>) client;
-    // With a handler a client that is gone is no exception.
+    // With a cancel handler set, gRPC does not throw when writing to a disconnected client.
     call.setOnCancelHandler(() -> {});
     aside(call, () -> tell(find(name), call));
   }
 
-  /** The states are few, and the listener must not wait for a slow client. */
+  /**
+   * Streams status changes to the client. They are queued because the listener must not block on a
+   * slow client; a query has few states, so the queue stays small.
+   */
   private static void tell(QueryHandle query, ServerCallStreamObserver<QueryDocument> client)
       throws InterruptedException {
     BlockingQueue<QueryStatus> news = new LinkedBlockingQueue<>();
@@ -195,7 +201,9 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
           LoadPart first = file.take();
           if (first == null || !first.hasHead()) {
             throw new WeirException(
-                ErrorCode.BAD_REQUEST, "a load begins with its head", "Use the client of Weir.");
+                ErrorCode.BAD_REQUEST,
+                "the first message of an upload must be its header",
+                "Upload the file with a Weir client.");
           }
           client.onNext(LoadAnswer.getDefaultInstance());
           client.onNext(take(first.getHead(), file));
@@ -242,13 +250,16 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
                 () ->
                     new WeirException(
                         ErrorCode.QUERY_NOT_FOUND,
-                        "There is no query '" + id + "', or it has expired.",
+                        "Query '" + id + "' does not exist or has expired.",
                         "Run the statement again."));
     askedNanos = System.nanoTime();
     return found;
   }
 
-  /** Of a query; whoever has it will ask for its rows. */
+  /**
+   * Handles a call that starts a query, unless the gateway is draining. Counts as activity, because
+   * the client will request the rows next.
+   */
   private <A> void take(StreamObserver<A> client, Supplier<A> work) {
     if (leaving) {
       client.onError(GatewayLeaving.refusal());
@@ -274,7 +285,10 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
     void run() throws IOException, InterruptedException;
   }
 
-  /** On a thread of its own: the call's thread must be free to say that the client is ready. */
+  /**
+   * Runs the task on a new thread, because the call's thread must stay free to deliver readiness
+   * notifications.
+   */
   private void aside(ServerCallStreamObserver<?> client, Task task) {
     var unused = transfers.incrementAndGet();
     Thread.ofVirtual()
@@ -288,12 +302,14 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
                     client,
                     new WeirException(
                         ErrorCode.INTERNAL,
-                        "the transfer broke off: " + e.getMessage(),
-                        "Try again.",
+                        "the transfer was interrupted: " + e.getMessage(),
+                        "Retry the request.",
                         e));
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                fail(client, new WeirException(ErrorCode.UNAVAILABLE, "the door is closing"));
+                fail(
+                    client,
+                    new WeirException(ErrorCode.UNAVAILABLE, "the gateway is shutting down"));
               } catch (RuntimeException | Error e) {
                 fail(client, failure(e));
               } finally {
@@ -315,8 +331,8 @@ final class QueryDoorService extends QueryDoorGrpc.QueryDoorImplBase {
     LOG.error("query_door.defect", e);
     return new WeirException(
         ErrorCode.INTERNAL,
-        "the gateway failed: " + e.getClass().getSimpleName(),
-        "Its log has the details.",
+        "the gateway failed with an internal error: " + e.getClass().getSimpleName(),
+        "See the gateway's log for details.",
         e);
   }
 

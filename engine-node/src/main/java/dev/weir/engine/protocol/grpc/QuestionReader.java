@@ -22,12 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the messages of the door mean to the gateway. Pure. */
+/** Converts messages of the internal gRPC API to the gateway's request types. Stateless. */
 final class QuestionReader {
   private QuestionReader() {}
 
   /**
-   * @throws WeirException BAD_REQUEST for a message that no part of this version makes
+   * Converts a message to a query request.
+   *
+   * @throws WeirException BAD_REQUEST for a message that no component of this release would send
    */
   static QueryRequest request(Question question) {
     try {
@@ -49,8 +51,8 @@ final class QuestionReader {
     } catch (DateTimeException | IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the question cannot be read: " + e.getMessage(),
-          "Give all parts of the warehouse the same version.",
+          "the query request is malformed: " + e.getMessage(),
+          "Run the same Weir release on all components of the warehouse.",
           e);
     }
   }
@@ -105,7 +107,8 @@ final class QuestionReader {
       case LOCAL_DATE_TIME -> LocalDateTime.parse(value.getLocalDateTime());
       case INSTANT -> Instant.parse(value.getInstant());
       case BINARY -> value.getBinary().toByteArray();
-      case KIND_NOT_SET -> throw new IllegalArgumentException("a value has no kind");
+      case KIND_NOT_SET ->
+          throw new IllegalArgumentException("a parameter or filter value has no type");
     };
   }
 }

@@ -1,4 +1,4 @@
-/** The gateway's gRPC door for parts in other processes. */
+/** The gateway's internal gRPC API for components in other processes. */
 @NullMarked
 package dev.weir.engine.protocol.grpc;
 
