@@ -60,7 +60,9 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The web component: its services, wired over the ports. Thread-safe. */
+/**
+ * The web component, which creates its services and wires them to their dependencies. Thread-safe.
+ */
 public final class WebNode implements AutoCloseable {
 
   private final SessionService sessions;
@@ -195,14 +197,14 @@ public final class WebNode implements AutoCloseable {
   }
 
   /**
-   * The dependencies of the web component; the caller closes them.
+   * The dependencies of the web component. The caller closes them.
    *
-   * @param gateway runs every query, as the caller
-   * @param authenticator knows the owner of a token
-   * @param meta says what a principal may know of
-   * @param catalog reads metadata of tables and views with the rights of the service
+   * @param gateway runs queries with the calling user's privileges
+   * @param authenticator resolves tokens to users
+   * @param meta the meta service, which determines what a principal can access
+   * @param catalog reads table and view metadata with the service's own privileges
    * @param database the metadata DB
-   * @param coordination jobs, locks and messages between web servers
+   * @param coordination jobs, locks and messaging between web servers
    * @param audit the audit log
    */
   public record Ports(
@@ -214,7 +216,7 @@ public final class WebNode implements AutoCloseable {
       Coordination coordination,
       AuditLog audit) {}
 
-  /** Wires the services. */
+  /** Creates and wires the services. */
   public static WebNode start(WebConfig config, Ports ports) {
     return new WebNode(config, ports);
   }
@@ -255,12 +257,12 @@ public final class WebNode implements AutoCloseable {
     return lineage;
   }
 
-  /** Who reads tables. */
+  /** Returns the service that reports which users and objects read a table. */
   public ReaderService readers() {
     return readers;
   }
 
-  /** What drops tables and columns. */
+  /** Returns the service that drops tables and columns. */
   public RemovalService removals() {
     return removals;
   }
@@ -301,7 +303,7 @@ public final class WebNode implements AutoCloseable {
     return jobs;
   }
 
-  /** Idempotent. */
+  /** Stops the background work of the services. Idempotent. */
   @Override
   public void close() {
     if (closed.getAndSet(true)) {

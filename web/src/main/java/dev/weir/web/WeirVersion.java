@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** The version of Weir that this jar was built as. */
+/** The Weir version of this build. */
 public final class WeirVersion {
-  /** As in the pom, {@code 0.1.0-SNAPSHOT}. */
+  /** The Maven project version, for example {@code 0.1.0-SNAPSHOT}. */
   public static final String CURRENT = load();
 
   private WeirVersion() {}
@@ -15,7 +15,7 @@ public final class WeirVersion {
   private static String load() {
     try (InputStream in = WeirVersion.class.getResourceAsStream("version.properties")) {
       if (in == null) {
-        throw new IllegalStateException("version.properties is missing in the web jar");
+        throw new IllegalStateException("version.properties is missing from the web jar");
       }
       Properties properties = new Properties();
       properties.load(in);

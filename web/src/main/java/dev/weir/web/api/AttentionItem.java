@@ -1,10 +1,10 @@
 package dev.weir.web.api;
 
 /**
- * Something that needs the caller.
+ * A home page item that needs the caller's attention.
  *
- * @param title what is wrong, in one line
- * @param detail what to do
- * @param link path in the app
+ * @param title one-line summary
+ * @param detail suggested action
+ * @param link path in the web UI
  */
 public record AttentionItem(String title, String detail, String link) {}

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page of the audit log.
  *
- * @param entries newest first
- * @param next what to send as {@code before} for older ones; null when there are none
+ * @param entries the entries, newest first
+ * @param next cursor to pass as {@code before} for older entries; null on the last page
  */
 public record AuditAnswer(List<AuditItem> entries, @Nullable String next) {}

@@ -1,16 +1,16 @@
 package dev.weir.web.api;
 
 /**
- * Something that somebody did, or tried.
+ * An audit log entry for a performed or attempted action.
  *
- * @param id names the place in the log
- * @param epochMillis when
- * @param user who; empty when nobody was recognised
- * @param action {@code sign-in}, {@code sign-out}, {@code view}, {@code apply}, {@code delete},
- *     {@code create} or {@code revoke} of a token, the kind of a statement about rights in lower
- *     case, or {@code request} and {@code query} for what was refused
- * @param object what it was done to; may be empty
- * @param outcome {@code OK} or the code of a failure
+ * @param id position in the log
+ * @param epochMillis time of the action
+ * @param user the acting user; empty if unauthenticated
+ * @param action {@code sign-in}, {@code sign-out}, {@code view}, {@code apply} or {@code delete};
+ *     {@code create} or {@code revoke} for a token; the lowercase kind of an access control
+ *     statement; or {@code request} or {@code query} for a denial
+ * @param object target of the action; may be empty
+ * @param outcome {@code OK} or an error code
  */
 public record AuditItem(
     String id, long epochMillis, String user, String action, String object, String outcome) {}

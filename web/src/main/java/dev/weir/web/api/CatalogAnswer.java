@@ -3,9 +3,9 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * Everything in the catalog that the caller may see.
+ * The part of the catalog that is visible to the caller.
  *
- * @param namespaces by name
- * @param version grows with every change of the catalog
+ * @param namespaces the namespaces, sorted by name
+ * @param version increases with every catalog change
  */
 public record CatalogAnswer(List<CatalogNamespace> namespaces, long version) {}

@@ -7,11 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column in the catalog tree.
  *
- * @param name of the column
  * @param type SQL type
- * @param key it is part of the primary key
- * @param doc what it means; left out when nobody said
- * @param tags words by which it is found; left out when there are none
+ * @param key whether the column is part of the primary key
+ * @param doc description; omitted if not set
+ * @param tags search tags; omitted if there are none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CatalogColumn(

@@ -3,9 +3,9 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * A namespace and what the caller may see in it.
+ * A namespace with the tables and views visible to the caller.
  *
- * @param name levels joined by dots
- * @param tables by name
+ * @param name namespace levels joined by dots
+ * @param tables the tables and views, sorted by name
  */
 public record CatalogNamespace(String name, List<CatalogTable> tables) {}

@@ -7,12 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table or view in the catalog tree.
  *
- * @param name without the namespace
- * @param kind table or view
- * @param doc what it holds; left out when nobody said
- * @param owner who is asked about it; left out when nobody said
- * @param tags words by which it is found; left out when there are none
- * @param columns in order
+ * @param name name without the namespace
+ * @param doc description; omitted if not set
+ * @param owner the responsible person or team; omitted if not set
+ * @param tags search tags; omitted if there are none
+ * @param columns the columns in schema order
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CatalogTable(

@@ -6,16 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cell of a notebook gave when it ran last.
+ * The result of a notebook cell's most recent run.
  *
- * @param name of the cell
- * @param sql as the notebook had it then
- * @param reads statements of the cells that it read, by their names; null when an older version ran
- *     it
- * @param values of the parameters that it used, by their names; null as {@code reads}
- * @param status of its query, which says when it ran and which snapshots it read
- * @param rows of its result, at most 2,000; null when the query failed or its rows were too large
- *     to be kept
+ * @param name the cell name
+ * @param sql the cell's SQL at the time of the run
+ * @param reads SQL of the referenced cells, by cell name; null if an older version recorded the run
+ * @param values values of the referenced parameters, by name; null if an older version recorded the
+ *     run
+ * @param status the query status, including when it ran and which snapshots it read
+ * @param rows at most 2,000 result rows; null if the query failed or the rows were too large to
+ *     store
  */
 public record CellRun(
     String name,

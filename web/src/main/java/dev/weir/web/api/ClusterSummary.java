@@ -1,9 +1,9 @@
 package dev.weir.web.api;
 
 /**
- * A ComputeCluster that statements can name.
+ * A ComputeCluster on which statements can run.
  *
- * @param name for the field {@code cluster} of a query
- * @param isDefault whether it runs the statements that name no cluster
+ * @param name value for a query's {@code cluster} field
+ * @param isDefault whether the cluster runs statements that specify no cluster
  */
 public record ClusterSummary(String name, boolean isDefault) {}

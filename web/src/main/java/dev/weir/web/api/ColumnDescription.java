@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be said of a column. What is left out stays as it is; an empty text or list takes away
- * what was said.
+ * An update to a column's description and tags. Omitted fields are unchanged; an empty string or
+ * list clears the field.
  *
- * @param doc what it means
- * @param tags words by which it is found, whole
+ * @param doc the new description
+ * @param tags the complete new list of tags
  */
 public record ColumnDescription(@Nullable String doc, @Nullable List<String> tags) {}

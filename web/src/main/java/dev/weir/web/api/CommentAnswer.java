@@ -3,16 +3,15 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody said about a cell of a notebook.
+ * A comment on a notebook cell.
  *
- * @param id its name in paths
- * @param thread id of the comment that began it, which may be this one
- * @param cell name of the cell
- * @param author who wrote it
- * @param text as it was written; {@code @ana} asks Ana to look
- * @param writtenEpochMillis when it was written
- * @param resolvedBy who found the thread settled, on its first comment; null while it is open
- * @param deletable the caller may delete it
+ * @param id identifier used in URLs
+ * @param thread ID of the thread's first comment, which may be this comment
+ * @param cell the cell name
+ * @param text the raw text, in which {@code @ana} mentions the user ana
+ * @param resolvedBy the user who resolved the thread, set on its first comment; null while the
+ *     thread is open
+ * @param deletable whether the caller may delete the comment
  */
 public record CommentAnswer(
     String id,

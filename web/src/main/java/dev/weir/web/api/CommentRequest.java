@@ -3,10 +3,10 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something to be said about a cell of a notebook.
+ * A request to comment on a notebook cell.
  *
- * @param cell name of the cell; not needed in an answer
- * @param text {@code @ana} asks Ana to look
- * @param thread id of the comment that it answers; null: it begins a thread
+ * @param cell the cell name; optional in a reply
+ * @param text the comment, in which {@code @ana} mentions the user ana
+ * @param thread ID of the comment being replied to; null to start a thread
  */
 public record CommentRequest(@Nullable String cell, String text, @Nullable String thread) {}

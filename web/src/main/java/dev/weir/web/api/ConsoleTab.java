@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A tab of the SQL console.
  *
- * @param id unique among the tabs of its owner
- * @param name what is written on it
- * @param sql what is written in it
- * @param savedQuery id of the saved query that it was opened from; null: none
+ * @param id unique among its owner's tabs
+ * @param name the tab label
+ * @param sql the editor content
+ * @param savedQuery ID of the saved query from which the tab was opened, or null
  */
 public record ConsoleTab(String id, String name, String sql, @Nullable String savedQuery) {}

@@ -3,10 +3,10 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a tab of the SQL console is to have.
+ * A request to save a SQL console tab.
  *
- * @param name what is written on it
- * @param sql what is written in it
- * @param savedQuery id of the saved query that it was opened from; null: none
+ * @param name the tab label
+ * @param sql the editor content
+ * @param savedQuery ID of the saved query from which the tab was opened, or null
  */
 public record ConsoleTabRequest(String name, String sql, @Nullable String savedQuery) {}

@@ -4,14 +4,12 @@ import dev.weir.database.ContentKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object in a list of the home page.
+ * An entry in one of the home page's lists.
  *
- * @param kind what it is
- * @param slug its name in paths; {@code namespace.table} for a table
- * @param title for people
- * @param updatedEpochMillis when it last changed; null for tables
- * @param visitedEpochMillis when the caller last opened it; null when never
- * @param state how it stands
+ * @param slug identifier used in URLs; {@code namespace.table} for a table
+ * @param updatedEpochMillis time of the last change; null for tables
+ * @param visitedEpochMillis when the caller last opened the object; null if never
+ * @param state whether the object is working
  */
 public record ContentItem(
     ContentKind kind,

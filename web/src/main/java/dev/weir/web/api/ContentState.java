@@ -1,9 +1,9 @@
 package dev.weir.web.api;
 
-/** How an object stands, for lists. */
+/** The health of a listed object, such as a dashboard or notebook. */
 public enum ContentState {
-  /** It works. */
+  /** The object has no known errors. */
   READY,
-  /** It is stored and something in it fails now; the message says what. */
+  /** The object is stored but currently fails; the accompanying message gives the cause. */
   FAILING
 }

@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * A dashboard.
+ * A dashboard with its metadata.
  *
- * @param slug its name in paths
- * @param resource the {@code Dashboard} resource with its status
- * @param favourite the caller starred it
- * @param version grows with every change; send it as {@code If-Match} to lose no change of others
- * @param owner who made it
- * @param editable the caller may store it, and nothing else would undo that: a dashboard that a
- *     file, Git or the API server has is changed there
+ * @param slug identifier used in URLs
+ * @param resource the {@code Dashboard} resource, including its status
+ * @param favourite whether the caller starred the dashboard
+ * @param version increases with every change; send it as {@code If-Match} to avoid overwriting
+ *     concurrent edits
+ * @param owner the user who created the dashboard
+ * @param editable whether the caller may save changes; false for a dashboard managed by a file, Git
+ *     or the Kubernetes API, where changes would be reverted
  */
 public record DashboardAnswer(
     String slug,

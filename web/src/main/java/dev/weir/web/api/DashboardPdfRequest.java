@@ -5,10 +5,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for the PDF of a dashboard.
+ * A request to render a dashboard as PDF.
  *
- * @param filters as in {@link ChartDataRequest}
- * @param asOf ISO 8601 instant to read the tables at; null: now
+ * @param filters filter values, as in {@link ChartDataRequest}
+ * @param asOf ISO 8601 instant at which to read the tables; null for now
  */
 public record DashboardPdfRequest(
     @Nullable Map<String, FilterValue> filters, @Nullable String asOf) {}

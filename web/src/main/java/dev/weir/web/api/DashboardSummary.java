@@ -3,17 +3,15 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dashboard in the list.
+ * An entry in the dashboard list.
  *
- * @param slug its name in paths
- * @param title for people
- * @param folder breadcrumb; null: none
- * @param charts how many
- * @param favourite the caller starred it
- * @param updatedEpochMillis when it last changed
- * @param ready every query worked when it was accepted
- * @param message what is wrong; null when ready
- * @param owner who made it
+ * @param slug identifier used in URLs
+ * @param folder folder path shown as a breadcrumb, or null
+ * @param charts number of charts
+ * @param favourite whether the caller starred the dashboard
+ * @param ready whether all queries were valid when the dashboard was accepted
+ * @param message description of the problem; null if ready
+ * @param owner the user who created the dashboard
  */
 public record DashboardSummary(
     String slug,

@@ -5,13 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be said of a table or view from now on. What is left out stays as it is; an empty text
- * or list takes away what was said.
+ * An update to the description, owner and tags of a table or view. Omitted fields are unchanged; an
+ * empty string or list clears the field.
  *
- * @param doc what it holds
- * @param owner who is asked about it: a person or a team
- * @param tags words by which it is found, whole
- * @param columns by name; of a table only
+ * @param doc the new description
+ * @param owner the responsible person or team
+ * @param tags the complete new list of tags
+ * @param columns updates by column name; not supported for views
  */
 public record DescriptionRequest(
     @Nullable String doc,

@@ -4,13 +4,12 @@ import dev.weir.contracts.query.ExportFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A result that is to become a file.
+ * A request to export a query result to a file.
  *
- * @param sql one query
- * @param format of the file
- * @param name of the file without its ending; null: {@code result}
- * @param namespace where unqualified names are looked up; null: {@code default}
- * @param cluster name of the ComputeCluster; null: the default one
+ * @param sql a single query
+ * @param name file name without the extension; null for {@code result}
+ * @param namespace namespace for unqualified table names; null for {@code default}
+ * @param cluster name of the ComputeCluster; null for the default cluster
  */
 public record ExportRequest(
     @Nullable String sql,

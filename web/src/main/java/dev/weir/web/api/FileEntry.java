@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * A data file of a snapshot.
  *
  * @param path full path
- * @param rows records in it; null if a row filter applies
- * @param bytes size
- * @param rowGroups null when the manifest does not tell
- * @param min smallest value of each column of the primary key, as text
- * @param max greatest value likewise
+ * @param rows record count; null if a row filter applies
+ * @param bytes file size
+ * @param rowGroups number of row groups; null if the manifest does not record it
+ * @param min lower bound of each primary key column, as a string
+ * @param max upper bound of each primary key column, as a string
  */
 public record FileEntry(
     String path,

@@ -3,9 +3,9 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value that a filter may be set to.
+ * A selectable value of a dashboard filter.
  *
- * @param value as text, the way a filter takes it; null for rows without a value
- * @param count rows that have it
+ * @param value the value in the string form that the filter accepts; null for SQL NULL
+ * @param count number of rows with this value
  */
 public record FilterOption(@Nullable String value, long count) {}

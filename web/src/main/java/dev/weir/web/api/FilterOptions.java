@@ -4,13 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a filter may be set to.
+ * The selectable values or range of a dashboard filter.
  *
- * @param type of the filter: {@code Values}, {@code Range} or {@code DateRange}
- * @param values for Values, the most frequent first; empty for the others
- * @param truncated there are more values than the limit
- * @param min for Range (number as text) and DateRange (ISO 8601); null when there is no value
- * @param max as {@code min}
+ * @param type the filter type: {@code Values}, {@code Range} or {@code DateRange}
+ * @param values for Values, the options in descending frequency; otherwise empty
+ * @param truncated whether there are more values than the limit
+ * @param min lower bound for Range (a number as a string) and DateRange (ISO 8601); null if there
+ *     are no values
+ * @param max upper bound, in the same format as {@code min}
  */
 public record FilterOptions(
     String type,

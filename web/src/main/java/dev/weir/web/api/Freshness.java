@@ -3,10 +3,9 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How old an answer is.
+ * The age of the data in a query result.
  *
- * @param snapshotEpochMillis when the newest snapshot that was read was committed; null when no
- *     table was read
- * @param cacheHit it came from the result cache
+ * @param snapshotEpochMillis commit time of the newest snapshot read; null if no table was read
+ * @param cacheHit whether the result came from the result cache
  */
 public record Freshness(@Nullable Long snapshotEpochMillis, boolean cacheHit) {}

@@ -1,9 +1,9 @@
 package dev.weir.web.api;
 
 /**
- * The right to show a dashboard on other sites.
+ * A newly created guest link for embedding a dashboard in other sites.
  *
- * @param url for the frame; it carries the token
- * @param expiresEpochMillis when it ends
+ * @param url the iframe URL, which contains the guest token
+ * @param expiresEpochMillis when the token expires
  */
 public record GuestAnswer(String url, long expiresEpochMillis) {}

@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * A guest token of a dashboard, without its secret.
  *
- * @param id identifies it for revocation
- * @param role whose rows it shows
- * @param sites that may embed the dashboard
- * @param createdBy the name of a user
- * @param active false if its creator may no longer share this role's view of the dashboard
+ * @param id identifies the token for revocation
+ * @param role the role whose privileges apply to the guest
+ * @param sites origins that may embed the dashboard
+ * @param createdBy name of the user who created the token
+ * @param active false if the creator may no longer share this role's view of the dashboard
  */
 public record GuestEntry(
     String id,

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is to see a dashboard in the frame of another site.
+ * A request for a guest token to embed a dashboard in other sites.
  *
- * @param role whose rows are shown
- * @param sites that may show it, {@code https://intranet.example}
- * @param lifetimeSeconds until it ends; null: a day
+ * @param role the role whose privileges apply to the guest
+ * @param sites origins that may embed the dashboard, such as {@code https://intranet.example}
+ * @param lifetimeSeconds token lifetime; null for one day
  */
 public record GuestRequest(String role, List<String> sites, @Nullable Long lifetimeSeconds) {}

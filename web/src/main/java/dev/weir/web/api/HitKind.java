@@ -2,7 +2,7 @@ package dev.weir.web.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What search finds. In JSON the names are in lower case, as those of other kinds of objects. */
+/** The kind of a search result. JSON names are lowercase, like other object kinds. */
 public enum HitKind {
   @JsonProperty("dashboard")
   DASHBOARD,
@@ -18,7 +18,7 @@ public enum HitKind {
   /** A cell of a notebook. */
   @JsonProperty("cell")
   CELL,
-  /** Who made a dashboard or notebook. */
+  /** The owner of a dashboard or notebook. */
   @JsonProperty("person")
   PERSON
 }

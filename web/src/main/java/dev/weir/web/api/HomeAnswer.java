@@ -3,13 +3,13 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * The home page of the caller.
+ * The content of the caller's home page.
  *
- * @param recent what they opened or what changed, newest first
- * @param favourites what they starred, by title
- * @param attention what needs them
- * @param tables how many tables and views they may see
- * @param firstVisit they have opened nothing yet
+ * @param recent recently opened or changed objects, newest first
+ * @param favourites starred objects, sorted by title
+ * @param attention items that need the caller's attention
+ * @param tables number of tables and views visible to the caller
+ * @param firstVisit whether the caller has not opened any object yet
  */
 public record HomeAnswer(
     List<ContentItem> recent,

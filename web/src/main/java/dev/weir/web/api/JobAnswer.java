@@ -11,25 +11,22 @@ import dev.weir.queue.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that goes on without whoever asked for it.
+ * The status of a background job.
  *
- * @param id sortable by time
- * @param kind {@code notebook}
- * @param subject what it is about, {@code Notebook default/by-hour}
- * @param principal whose rights it has
- * @param state where it is
- * @param stopping it is being cancelled
- * @param attempt how often it has been begun
- * @param attemptsMax how often it may be
- * @param percent of it that is done, 0 to 100; -1 when nobody knows
- * @param message what it does now; empty when there is nothing to say
- * @param file that an export has made; null before, and for other jobs
- * @param error why it failed, or the last attempt did
- * @param worker that does it, or did it last
- * @param createdEpochMillis when it was asked for
- * @param dueEpochMillis it starts no earlier
- * @param startedEpochMillis when the last attempt began
- * @param endedEpochMillis when it ended
+ * @param id job ID, sortable by creation time
+ * @param kind the job kind, such as {@code notebook}
+ * @param subject the job's target, such as {@code Notebook default/by-hour}
+ * @param principal the user whose privileges the job runs with
+ * @param stopping whether cancellation is in progress
+ * @param attempt number of attempts started
+ * @param attemptsMax maximum number of attempts
+ * @param percent progress from 0 to 100, or -1 if unknown
+ * @param message the current activity; may be empty
+ * @param file the file produced by a finished export, otherwise null
+ * @param error the failure of the job or of its last attempt
+ * @param worker the worker that is running or last ran the job
+ * @param dueEpochMillis earliest start time
+ * @param startedEpochMillis start time of the last attempt
  */
 public record JobAnswer(
     String id,
@@ -52,12 +49,12 @@ public record JobAnswer(
 
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
-  /** A job that was just submitted. */
+  /** Converts a job without exposing its error, for example one that was just submitted. */
   public static JobAnswer of(Job job) {
     return of(job, null);
   }
 
-  /** A job with its error as the viewer may see it. */
+  /** Converts a job, using an error that has already been filtered for the viewer. */
   public static JobAnswer of(Job job, ErrorBody.@Nullable Detail error) {
     return new JobAnswer(
         job.id(),
@@ -86,7 +83,7 @@ public record JobAnswer(
           ? JSON.readValue(job.result(), ExportedFile.class)
           : null;
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored file is not JSON", e);
+      throw new IllegalStateException("the stored result of an export job is not valid JSON", e);
     }
   }
 }

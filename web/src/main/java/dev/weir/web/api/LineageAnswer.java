@@ -3,13 +3,13 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * Where a table comes from and what is made of it, as far as the caller may see the tables: by the
- * statements that ran here.
+ * The lineage of a table, derived from statements run in this warehouse and limited to tables
+ * visible to the caller.
  *
- * @param table {@code namespace.table}
- * @param from steps to what it is made of, the nearest first
- * @param to steps to what is made of it, the nearest first
- * @param complete false when there is more than one answer can hold, or than was asked for
+ * @param table the table as {@code namespace.table}
+ * @param from upstream edges, nearest first
+ * @param to downstream edges, nearest first
+ * @param complete false if the graph was truncated at the size limit or the requested depth
  */
 public record LineageAnswer(
     String table, List<LineageStep> from, List<LineageStep> to, boolean complete) {}

@@ -3,9 +3,9 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * Where the values of a column come from.
+ * The lineage of one column.
  *
- * @param column of the table that is made
- * @param from columns of the table that it is made of
+ * @param column a column of the target table
+ * @param from the source table's columns from which it is derived
  */
 public record LineageColumn(String column, List<String> from) {}

@@ -4,17 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That one table or view is made of another one.
+ * A lineage edge: one table or view is derived from another.
  *
- * @param target {@code namespace.table} that is made
- * @param source {@code namespace.table} that it is made of
- * @param distance steps from the table that was asked for, from 1 on
- * @param columns where the values of the target's columns come from, without those that the source
- *     gives nothing to; null when the statements do not tell it for certain
- * @param user who ran the last statement that did it; null for a view that another tool has made
- * @param epochMillis when; null as {@code user}
- * @param sql that statement, cut to 1,000 characters; null unless it is the caller's own, or the
- *     caller is an administrator: it may hold data
+ * @param target the derived relation, as {@code namespace.table}
+ * @param source the source relation, as {@code namespace.table}
+ * @param distance number of edges from the requested table, starting at 1
+ * @param columns lineage of the target columns that depend on this source; null if it cannot be
+ *     determined reliably
+ * @param user the user who ran the latest statement for this edge; null for a view created by
+ *     another tool
+ * @param epochMillis when that statement ran; null if {@code user} is null
+ * @param sql that statement, truncated to 1,000 characters; null unless the caller ran it or is an
+ *     administrator, because it may contain data
  */
 public record LineageStep(
     String target,

@@ -3,15 +3,13 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * A token that was just made: the only answer that ever holds it.
+ * A newly created API token. This is the only response that contains the secret.
  *
- * @param id names it when it is to be revoked
- * @param token what to send as {@code Authorization: Bearer TOKEN}
- * @param user whom it is for
- * @param label what a person calls it; may be empty
- * @param createdEpochMillis when it was made
- * @param expiresEpochMillis when it stops working
- * @param warnings say so if its lifetime was shortened
+ * @param id identifies the token for revocation
+ * @param token the secret, sent as {@code Authorization: Bearer TOKEN}
+ * @param user the user that the token authenticates
+ * @param label user-defined label; may be empty
+ * @param warnings includes a warning if the requested lifetime was shortened
  */
 public record NewTokenAnswer(
     String id,
@@ -21,7 +19,7 @@ public record NewTokenAnswer(
     long createdEpochMillis,
     long expiresEpochMillis,
     List<String> warnings) {
-  /** Never shows the token. */
+  /** Redacts the token. */
   @Override
   public String toString() {
     return "NewTokenAnswer[id=" + id + ", user=" + user + ", token=…]";

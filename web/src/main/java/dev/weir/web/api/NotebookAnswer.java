@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * A notebook.
+ * A notebook with its metadata.
  *
- * @param slug its name in paths
- * @param resource the {@code Notebook} resource with its status
- * @param favourite the caller starred it
- * @param version as {@link DashboardAnswer#version()}
- * @param owner who made it
- * @param editable as {@link DashboardAnswer#editable()}
+ * @param slug identifier used in URLs
+ * @param resource the {@code Notebook} resource, including its status
+ * @param favourite whether the caller starred the notebook
+ * @param version see {@link DashboardAnswer#version()}
+ * @param owner the user who created the notebook
+ * @param editable see {@link DashboardAnswer#editable()}
  */
 public record NotebookAnswer(
     String slug,

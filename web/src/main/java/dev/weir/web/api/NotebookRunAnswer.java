@@ -3,14 +3,12 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * The last time that a notebook ran by itself.
+ * The most recent background run of a notebook.
  *
- * @param job that did it
- * @param owner whose rights its queries had
- * @param succeeded every cell did
- * @param startedEpochMillis when it began
- * @param endedEpochMillis when it ended
- * @param cells from top to bottom; those that read what the caller may not see are left out
+ * @param job ID of the job that ran the notebook
+ * @param owner the user whose privileges the queries ran with
+ * @param succeeded whether every cell succeeded
+ * @param cells results in notebook order, omitting cells that read data the caller may not access
  */
 public record NotebookRunAnswer(
     String job,

@@ -3,16 +3,14 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A notebook in the list.
+ * An entry in the notebook list.
  *
- * @param slug its name in paths
- * @param title for people
- * @param cells how many
- * @param favourite the caller starred it
- * @param updatedEpochMillis when it last changed
- * @param ready it was accepted
- * @param message what is wrong; null when ready
- * @param owner who made it
+ * @param slug identifier used in URLs
+ * @param cells number of cells
+ * @param favourite whether the caller starred the notebook
+ * @param ready whether the notebook was accepted
+ * @param message description of the problem; null if ready
+ * @param owner the user who created the notebook
  */
 public record NotebookSummary(
     String slug,

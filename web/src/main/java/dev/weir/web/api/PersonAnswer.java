@@ -1,9 +1,8 @@
 package dev.weir.web.api;
 
 /**
- * Somebody who can be asked to look at a notebook.
+ * A user who can be mentioned in a notebook comment.
  *
- * @param name after an {@code @}
- * @param displayName for people
+ * @param name the user name, as typed after {@code @}
  */
 public record PersonAnswer(String name, String displayName) {}

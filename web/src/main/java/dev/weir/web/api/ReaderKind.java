@@ -2,7 +2,7 @@ package dev.weir.web.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What reads tables and is kept under a name. */
+/** The kind of a saved object that reads tables. */
 public enum ReaderKind {
   @JsonProperty("dashboard")
   DASHBOARD,

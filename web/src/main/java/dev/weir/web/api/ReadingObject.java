@@ -3,14 +3,12 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that reads a table whenever it is opened or run.
+ * A saved object that reads a table when it is opened or run.
  *
- * @param kind what it is
- * @param slug its name in paths; the id of a saved query
- * @param title for people
- * @param reads how often it did in the time of the answer; null for a saved query, whose runs count
- *     for who ran them
- * @param lastEpochMillis the last time; null when it did not
+ * @param slug identifier used in URLs; the ID for a saved query
+ * @param reads number of reads in the reporting period; null for a saved query, whose runs are
+ *     attributed to the user
+ * @param lastEpochMillis time of the last read; null if there was none
  */
 public record ReadingObject(
     ReaderKind kind,

@@ -1,10 +1,9 @@
 package dev.weir.web.api;
 
 /**
- * Somebody who reads a table, by themselves or by looking at something that does.
+ * A user who read a table, directly or through an object such as a dashboard.
  *
- * @param user who
- * @param reads how often in the time of the answer
- * @param lastEpochMillis the last time
+ * @param reads number of reads in the reporting period
+ * @param lastEpochMillis time of the last read
  */
 public record ReadingUser(String user, long reads, long lastEpochMillis) {}

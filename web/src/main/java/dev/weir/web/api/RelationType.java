@@ -1,6 +1,6 @@
 package dev.weir.web.api;
 
-/** What a name in the catalog stands for. */
+/** Whether a catalog entry is a table or a view. */
 public enum RelationType {
   TABLE,
   VIEW

@@ -5,14 +5,14 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * A report.
+ * A report with its metadata and recent runs.
  *
- * @param slug its name in paths
- * @param resource the {@code Report} resource with its status
- * @param version as {@link DashboardAnswer#version()}
- * @param owner whose rights its queries have
- * @param editable as {@link DashboardAnswer#editable()}
- * @param runs the last ones, newest first
+ * @param slug identifier used in URLs
+ * @param resource the {@code Report} resource, including its status
+ * @param version see {@link DashboardAnswer#version()}
+ * @param owner the user whose privileges the queries run with
+ * @param editable see {@link DashboardAnswer#editable()}
+ * @param runs recent runs, newest first
  */
 public record ReportAnswer(
     String slug,

@@ -6,13 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a report.
  *
- * @param job that did it
- * @param state {@code QUIET}: its condition did not ask for it
- * @param startedEpochMillis when it began
- * @param endedEpochMillis when it ended
- * @param alerting whether its condition held; null: it has none, or it was not found out
- * @param sent to so many recipients
- * @param message what became of it, for people
+ * @param job ID of the job that ran the report
+ * @param state the outcome; {@code QUIET} if the report's condition did not trigger delivery
+ * @param alerting whether the condition was met; null if there is no condition or it was not
+ *     evaluated
+ * @param sent number of recipients to which the report was delivered
+ * @param message human-readable outcome
  */
 public record ReportRunAnswer(
     String job,
@@ -23,7 +22,7 @@ public record ReportRunAnswer(
     int sent,
     String message) {
 
-  /** What people see of a run. */
+  /** Converts a stored run to its API representation. */
   public static ReportRunAnswer of(ReportRun run) {
     return new ReportRunAnswer(
         run.job(),

@@ -3,14 +3,13 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report in the list.
+ * An entry in the report list.
  *
- * @param slug its name in paths
- * @param title for people
- * @param owner whose rights its queries have
- * @param suspended nothing is sent for now
- * @param nextEpochMillis when it runs next by the clock; null: only tables set it off
- * @param lastRun null before the first
+ * @param slug identifier used in URLs
+ * @param owner the user whose privileges the queries run with
+ * @param suspended whether delivery is paused
+ * @param nextEpochMillis next scheduled run; null if only table changes trigger the report
+ * @param lastRun the most recent run; null before the first
  */
 public record ReportSummary(
     String slug,

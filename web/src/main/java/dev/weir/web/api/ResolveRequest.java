@@ -1,8 +1,8 @@
 package dev.weir.web.api;
 
 /**
- * What becomes of a thread of comments.
+ * A request to resolve or reopen a comment thread.
  *
- * @param resolved true: it is settled; false: it is open again
+ * @param resolved true to resolve the thread, false to reopen it
  */
 public record ResolveRequest(boolean resolved) {}

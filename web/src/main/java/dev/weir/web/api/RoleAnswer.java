@@ -3,10 +3,9 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * A role.
+ * A role with its members and grants.
  *
- * @param name unique in the tenant
- * @param members principals
- * @param grants what they may do
+ * @param name unique within the tenant
+ * @param members names of the member principals
  */
 public record RoleAnswer(String name, List<String> members, List<RoleGrant> grants) {}

@@ -5,13 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a role may do with one object.
+ * The privileges of a role on one object.
  *
- * @param object a namespace, {@code namespace.table}, or {@code *} for all
- * @param privileges {@code SELECT}, {@code INSERT}, {@code UPDATE}, {@code DELETE}, {@code CREATE},
- *     {@code ALTER}, {@code DROP}
- * @param rowFilter SQL predicate, only its rows are seen; null: every row
- * @param columnMasks column name to the SQL expression that is seen in its place; null: none
+ * @param object a namespace, {@code namespace.table}, or {@code *} for all objects
+ * @param privileges any of {@code SELECT}, {@code INSERT}, {@code UPDATE}, {@code DELETE}, {@code
+ *     CREATE}, {@code ALTER}, {@code DROP}
+ * @param rowFilter SQL predicate that restricts the visible rows; null for all rows
+ * @param columnMasks SQL expressions that replace column values, by column name; null for no masks
  */
 public record RoleGrant(
     String object,

@@ -3,9 +3,8 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * What a role is to be, whole.
+ * The complete desired state of a role.
  *
- * @param members principals
- * @param grants what they may do
+ * @param members names of the member principals
  */
 public record RoleRequest(List<String> members, List<RoleGrant> grants) {}

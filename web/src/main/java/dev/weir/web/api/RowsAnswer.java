@@ -8,16 +8,16 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a chart or a sample. The server writes it by hand; the record is its description.
+ * The rows of a chart or table sample. The server writes this JSON directly; the record only
+ * defines its schema.
  *
- * @param columns of the rows
- * @param rows values in column order; integers beyond 2^53 and decimals are strings, dates and
- *     timestamps ISO 8601
- * @param truncated there are more rows than the limit
- * @param totalRows of a truncated chart without the limit; null if complete or not counted
- * @param stats what the query took
- * @param queryId under which it is in the history
- * @param freshness how old the answer is
+ * @param rows values in column order; integers beyond 2^53 and decimals are strings, and dates and
+ *     timestamps are ISO 8601
+ * @param truncated whether there are more rows than the limit
+ * @param totalRows total row count of a truncated chart; null if complete or not counted
+ * @param stats execution statistics
+ * @param queryId the query's ID in the history
+ * @param freshness the age of the data
  */
 public record RowsAnswer(
     List<ResultColumn> columns,

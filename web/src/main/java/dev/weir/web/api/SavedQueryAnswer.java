@@ -1,15 +1,13 @@
 package dev.weir.web.api;
 
 /**
- * A query that is kept under a name.
+ * A saved query of the SQL console.
  *
- * @param id its name in paths
- * @param title for people
- * @param sql one statement or several
- * @param shared everybody may find and open it; otherwise only its owner
- * @param owner who saved it first
- * @param editable the caller may change and delete it
- * @param updatedEpochMillis when it last changed
+ * @param id identifier used in URLs
+ * @param sql one or more statements
+ * @param shared whether all users can find and open the query; otherwise only its owner can
+ * @param owner the user who first saved the query
+ * @param editable whether the caller may change and delete the query
  */
 public record SavedQueryAnswer(
     String id,

@@ -1,10 +1,9 @@
 package dev.weir.web.api;
 
 /**
- * A query to be kept under a name.
+ * A request to create or update a saved query.
  *
- * @param title for people
- * @param sql one statement or several
- * @param shared everybody may find and open it
+ * @param sql one or more statements
+ * @param shared whether all users can find and open the query
  */
 public record SavedQueryRequest(String title, String sql, boolean shared) {}

@@ -3,16 +3,14 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * One line of the palette.
+ * A search result in the command palette.
  *
- * @param kind what it is
- * @param slug of the dashboard or notebook, {@code namespace.table}, {@code
- *     namespace.table.column}, or the name of a person
- * @param part name of the chart or cell in it; empty for other kinds
- * @param title for people
- * @param detail folder, namespace, or table and type; may be empty
- * @param titleParts the title, with what was looked for marked
- * @param excerpt of the text around what was looked for; empty when it is not in the text
+ * @param slug a dashboard or notebook slug, {@code namespace.table}, {@code
+ *     namespace.table.column}, or a user name
+ * @param part name of the matching chart or cell; empty for other kinds
+ * @param detail the folder, the namespace, or the table and type; may be empty
+ * @param titleParts the title with matches marked
+ * @param excerpt the text around the match; empty if the match is not in the body text
  */
 public record SearchHit(
     HitKind kind,

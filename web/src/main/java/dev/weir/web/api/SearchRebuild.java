@@ -1,8 +1,8 @@
 package dev.weir.web.api;
 
 /**
- * A search index that was written anew.
+ * The result of rebuilding the search index.
  *
- * @param objects dashboards, notebooks, tables, views and people in it
+ * @param objects number of indexed dashboards, notebooks, tables, views and users
  */
 public record SearchRebuild(int objects) {}

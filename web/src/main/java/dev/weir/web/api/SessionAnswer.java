@@ -3,14 +3,12 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * Who is signed in.
+ * The signed-in user.
  *
- * @param tenant name of the tenant
- * @param principal unique in the tenant
- * @param displayName for people
- * @param roles names of roles, sorted
- * @param admin has every privilege
- * @param version of Weir that answers
+ * @param principal user name, unique within the tenant
+ * @param roles role names, sorted
+ * @param admin whether the user has all privileges
+ * @param version the server's Weir version
  */
 public record SessionAnswer(
     String tenant,

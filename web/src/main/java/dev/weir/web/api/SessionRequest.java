@@ -1,12 +1,12 @@
 package dev.weir.web.api;
 
 /**
- * What a browser signs in with.
+ * A browser's sign-in request.
  *
- * @param token an API token, without the scheme
+ * @param token an API token, without the {@code Bearer} prefix
  */
 public record SessionRequest(String token) {
-  /** Never shows the token. */
+  /** Redacts the token. */
   @Override
   public String toString() {
     return "SessionRequest[token=…]";

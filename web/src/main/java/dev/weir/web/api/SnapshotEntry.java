@@ -3,18 +3,13 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a table.
+ * A snapshot of a table. Each count is null if the writer did not record it, and row counts are
+ * also null if a row filter applies.
  *
- * @param id as text, it does not fit a JavaScript number
- * @param parentId null for the first
- * @param committedEpochMillis when
+ * @param id the snapshot ID, as a string because it exceeds JavaScript's integer range
+ * @param parentId null for the first snapshot
  * @param operation {@code append}, {@code overwrite}, {@code delete} or {@code replace}
- * @param addedRows null when the writer did not say, or a row filter applies
- * @param deletedRows null when the writer did not say, or a row filter applies
- * @param totalRows null when the writer did not say, or a row filter applies
- * @param addedFiles null when the writer did not say
- * @param totalFiles null when the writer did not say
- * @param current queries read this one
+ * @param current whether this is the snapshot that queries read
  */
 public record SnapshotEntry(
     String id,

@@ -5,12 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cell of a notebook that has begun to run.
+ * A notebook cell whose query has started.
  *
- * @param query to be followed as every query
- * @param reads statements of the cells that it reads, by their names
- * @param values of the parameters that it uses, by their names
- * @param lettersAhead that the query has before the first word of the cell, or behind its WITH
+ * @param query the initial status, which clients follow like that of any other query
+ * @param reads SQL of the referenced cells, by cell name
+ * @param values values of the referenced parameters, by name
+ * @param lettersAhead number of characters inserted before the cell's first word, or after its WITH
+ *     keyword
  */
 public record StartedCell(
     QueryStatus query,

@@ -5,32 +5,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table or view.
+ * The details of a table or view.
  *
- * @param namespace levels joined by dots
- * @param name without the namespace
- * @param kind table or view
- * @param doc what it holds; null when nobody said
- * @param docManaged a Table resource has the description, and would put it back
- * @param owner who is asked about it, a person or a team; null when nobody said
- * @param tags words by which it is found
- * @param editable the caller may change it: what is said of it, too
- * @param columns in order
- * @param primaryKey names of columns, in key order
- * @param sortOrder how the files are sorted, {@code origin ASC}; empty when they are not
- * @param partitioning how the files are split, {@code day(at)}; empty when they are not
- * @param rows of the current snapshot; 0 for a view; null if a row filter applies
- * @param bytes of its data files
- * @param files data files
- * @param snapshots how many are kept
- * @param location folder of the table; null for a view
- * @param uuid stays the same when the table is renamed
- * @param formatVersion of Iceberg; 0 for a view
- * @param updatedEpochMillis last change
- * @param usedBy dashboards and notebooks that read it
- * @param properties of Iceberg, by name: sizes of files, retention, loads that have happened; empty
- *     for a view
- * @param sql the definition of a view; null for a table
+ * @param namespace namespace levels joined by dots
+ * @param name name without the namespace
+ * @param doc description; null if not set
+ * @param docManaged whether a Table resource sets the description and would revert edits
+ * @param owner the responsible person or team; null if not set
+ * @param tags search tags
+ * @param editable whether the caller may alter the relation, including its description
+ * @param primaryKey column names in key order
+ * @param sortOrder sort fields such as {@code origin ASC}; empty if unsorted
+ * @param partitioning partition fields such as {@code day(at)}; empty if unpartitioned
+ * @param rows row count of the current snapshot; 0 for a view; null if a row filter applies
+ * @param bytes total size of the data files
+ * @param files number of data files
+ * @param snapshots number of retained snapshots
+ * @param location the table's base location; null for a view
+ * @param uuid stable across renames
+ * @param formatVersion Iceberg format version; 0 for a view
+ * @param usedBy dashboards and notebooks that read the relation
+ * @param properties Iceberg table properties, such as file sizes, retention and completed loads;
+ *     empty for a view
+ * @param sql the view definition; null for a table
  */
 public record TableAnswer(
     String namespace,

@@ -4,21 +4,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of a table with what the snapshot's metadata says about it.
+ * A table column with statistics from the snapshot's metadata.
  *
- * @param id Iceberg field id; 0 for a view
- * @param name of the column
+ * @param id Iceberg field ID; 0 for a view
  * @param type SQL type
- * @param nullable may be null
- * @param key part of the primary key
- * @param doc what it means; null when nobody said
- * @param docManaged a Table resource has the description, and would put it back
- * @param tags words by which it is found
- * @param min smallest value as text, from the bounds of the data files; long text may be cut; null
- *     when unknown or hidden by a mask
- * @param max as {@code min}
- * @param nullCount rows without a value; null when unknown
- * @param bytes compressed size in all data files; null when unknown
+ * @param key whether the column is part of the primary key
+ * @param doc description; null if not set
+ * @param docManaged whether a Table resource sets the description and would revert edits
+ * @param tags search tags
+ * @param min lower bound from the data files as a string, possibly truncated; null if unknown or
+ *     masked
+ * @param max upper bound, in the same form as {@code min}
+ * @param nullCount number of NULL values; null if unknown
+ * @param bytes compressed size across all data files; null if unknown
  */
 public record TableColumn(
     int id,

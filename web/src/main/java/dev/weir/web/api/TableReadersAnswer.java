@@ -3,13 +3,14 @@ package dev.weir.web.api;
 import java.util.List;
 
 /**
- * Who and what reads a table.
+ * The users, objects and queries that read a table.
  *
- * @param days that the answer looks back
- * @param reads statements that read the table in that time
- * @param users the most frequent first
- * @param objects that the caller may see, the most frequent first
- * @param queries asked most; those of others only for an administrator: they may hold data
+ * @param days length of the reporting period
+ * @param reads number of statements that read the table in that period
+ * @param users readers, most frequent first
+ * @param objects reading objects visible to the caller, most frequent first
+ * @param queries the most frequent queries; only administrators see those of other users, because
+ *     SQL may contain data
  */
 public record TableReadersAnswer(
     int days,

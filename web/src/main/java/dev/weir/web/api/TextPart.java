@@ -1,9 +1,9 @@
 package dev.weir.web.api;
 
 /**
- * A piece of a text that was searched.
+ * A segment of highlighted text in a search result.
  *
- * @param text as it is; the pieces joined are the text
- * @param found it is what was looked for
+ * @param text the segment; concatenating all segments yields the original text
+ * @param found whether the segment matches the search
  */
 public record TextPart(String text, boolean found) {}

@@ -3,13 +3,12 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token, without the token itself.
+ * The metadata of an API token, without its secret.
  *
- * @param id names it when it is to be revoked; tells nothing about the token
- * @param user whom it is for
- * @param label what a person calls it; may be empty
- * @param createdEpochMillis when it was made
- * @param expiresEpochMillis when it stops working; null: never
+ * @param id identifies the token for revocation and reveals nothing about the secret
+ * @param user the user that the token authenticates
+ * @param label user-defined label; may be empty
+ * @param expiresEpochMillis expiration time; null if the token never expires
  */
 public record TokenAnswer(
     String id,

@@ -3,11 +3,11 @@ package dev.weir.web.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What token is to be made.
+ * A request to create an API token.
  *
- * @param user whom it is for; null: for the caller
- * @param lifetimeSeconds until it expires; null: 30 days
- * @param label what a person calls it; null: nothing
+ * @param user the user that the token will authenticate; null for the caller
+ * @param lifetimeSeconds token lifetime; null for 30 days
+ * @param label optional user-defined label
  */
 public record TokenRequest(
     @Nullable String user, @Nullable Long lifetimeSeconds, @Nullable String label) {}

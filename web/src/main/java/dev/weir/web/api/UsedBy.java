@@ -3,10 +3,8 @@ package dev.weir.web.api;
 import dev.weir.database.ContentKind;
 
 /**
- * An object that reads a table.
+ * A dashboard or notebook that reads a table.
  *
- * @param kind what it is
- * @param slug its name in paths
- * @param title for people
+ * @param slug identifier used in URLs
  */
 public record UsedBy(ContentKind kind, String slug, String title) {}

@@ -1,9 +1,9 @@
 package dev.weir.web.api;
 
 /**
- * A version that somebody saved.
+ * An entry in an object's version history.
  *
- * @param version 1 for the first, one more with each change
- * @param savedBy who
+ * @param version starts at 1 and increases by one with each change
+ * @param savedBy the user who saved this version
  */
 public record VersionAnswer(long version, String savedBy, long savedEpochMillis) {}

@@ -1,6 +1,6 @@
 /**
- * What the web REST API takes and answers, as JSON. Records only: the OpenAPI document, and through
- * it the browser's client, is generated from them. A component is required unless it is nullable.
+ * JSON request and response types of the web REST API. The OpenAPI document, and from it the
+ * browser's client, is generated from these records. A component is required unless it is nullable.
  */
 @NullMarked
 package dev.weir.web.api;

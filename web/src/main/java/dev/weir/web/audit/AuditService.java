@@ -22,10 +22,10 @@ public final class AuditService {
   }
 
   /**
-   * What was done, newest first.
+   * Lists audit entries, newest first.
    *
-   * @param user null: everybody
-   * @param before {@code next} of an earlier answer; null: from the newest
+   * @param user the user to filter by; null for all users
+   * @param before the {@code next} cursor of the previous page; null for the first page
    * @throws WeirException PERMISSION_DENIED, BAD_REQUEST
    */
   public AuditAnswer list(
@@ -33,16 +33,18 @@ public final class AuditService {
     if (!caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "The audit log is for administrators.",
+          "Only administrators can read the audit log.",
           "Ask an administrator of the tenant '" + caller.tenant() + "'.");
     }
     if (limit < 1 || limit > LISTED_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'limit' is " + limit + ".",
-          "Give 1 to " + LISTED_MAX + "; 'next' of the answer leads to older entries.");
+          "'limit' is out of range: " + limit + ".",
+          "Specify a limit from 1 to "
+              + LISTED_MAX
+              + ". To get older entries, pass the response's 'next' as 'before'.");
     }
-    // One more than asked for tells whether there is a next page.
+    // Fetch one extra entry to detect whether there is a next page.
     List<AuditRepository.Kept> found =
         entries.list(caller.tenant(), new AuditRepository.Page(user, before, limit + 1));
     List<AuditRepository.Kept> page = found.subList(0, Math.min(limit, found.size()));

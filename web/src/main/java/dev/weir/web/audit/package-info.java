@@ -1,4 +1,4 @@
-/** The record of what people did. */
+/** Read access to the audit log. */
 @NullMarked
 package dev.weir.web.audit;
 

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The gateway, with queries that are jobs: they are read by the same calls as all others.
- * Thread-safe.
+ * A query gateway that adds background queries. They run as jobs but are accessed through the same
+ * calls as other queries. Thread-safe.
  */
 public final class BackgroundGateway extends ForwardingQueryGateway {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -31,9 +31,11 @@ public final class BackgroundGateway extends ForwardingQueryGateway {
   private final Supplier<ObjectStore> store;
 
   /**
-   * @param gateway runs everything else
-   * @param jobs asked for when there is a job: the queue starts after the gateway
-   * @param store where workers keep results; asked for as {@code jobs}
+   * Creates the gateway.
+   *
+   * @param gateway runs all foreground queries
+   * @param jobs resolved lazily because the queue starts after the gateway
+   * @param store holds the results that workers write; also resolved lazily
    */
   public BackgroundGateway(
       QueryGateway gateway, Supplier<JobQueue> jobs, Supplier<ObjectStore> store) {
@@ -43,9 +45,9 @@ public final class BackgroundGateway extends ForwardingQueryGateway {
   }
 
   /**
-   * As the port says.
+   * Validates the statement and submits it as a job.
    *
-   * @throws WeirException what is wrong with the statement, as far as that is known without running
+   * @throws WeirException if the statement has an error that is detectable without running it
    */
   @Override
   public QueryHandle submitInBackground(QueryRequest request) {
@@ -68,7 +70,7 @@ public final class BackgroundGateway extends ForwardingQueryGateway {
     try {
       return JSON.writeValueAsString(query);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a query cannot be written", e);
+      throw new IllegalStateException("failed to serialize the background query", e);
     }
   }
 

@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Files of whole results, which workers write. Thread-safe. */
+/** Submits export jobs and serves the files that workers write for them. Thread-safe. */
 public final class Exports {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
   private static final String NAME_DEFAULT = "result";
@@ -43,8 +43,10 @@ public final class Exports {
   private final Supplier<ObjectStore> store;
 
   /**
-   * @param jobs asked for when there is an export: the queue starts after this
-   * @param store where workers keep files; asked for as {@code jobs}
+   * Creates the service.
+   *
+   * @param jobs resolved lazily because the queue starts after this service
+   * @param store holds the files that workers write; also resolved lazily
    */
   public Exports(
       QueryGateway gateway,
@@ -57,14 +59,14 @@ public final class Exports {
     this.store = store;
   }
 
-  /** A file and what is known of it. The caller closes the content. */
+  /** An exported file's metadata and content. The caller must close the stream. */
   public record Content(ExportedFile file, InputStream bytes) {}
 
   /**
-   * Leaves an export to the workers.
+   * Validates the query and submits an export job.
    *
-   * @throws WeirException BAD_REQUEST, QUEUE_FULL, what is wrong with the query as far as that is
-   *     known without running; STATEMENT_NOT_SUPPORTED when it is none
+   * @throws WeirException BAD_REQUEST, QUEUE_FULL, STATEMENT_NOT_SUPPORTED if the statement is not
+   *     a query, or any query error that is detectable without running it
    */
   public JobAnswer submit(Caller caller, ExportRequest request) {
     String sql = request.sql();
@@ -92,8 +94,8 @@ public final class Exports {
     if (!kind.equals("SELECT")) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "Only the rows of a query can be exported, and this is " + kind + ".",
-          "Run it without an export.");
+          "Only queries can be exported, but the statement kind is " + kind + ".",
+          "Run the statement directly instead of exporting it.");
     }
     String name = fileName(request.name()) + "." + format.ending();
     String text = sql.strip().replaceAll("\\s+", " ");
@@ -109,7 +111,10 @@ public final class Exports {
                     json(new BackgroundExport(BackgroundQuery.of(query), format, name)))));
   }
 
-  /** Letters of every language, and no character that a file system or a header takes for more. */
+  /**
+   * Sanitizes a file name. Letters of any script are allowed; characters that are special in paths
+   * or HTTP headers are replaced.
+   */
   private static String fileName(@Nullable String wanted) {
     String name =
         Objects.requireNonNullElse(wanted, "").replaceAll("[^\\p{L}\\p{M}\\p{N} ._-]", "_").strip();
@@ -123,16 +128,16 @@ public final class Exports {
     try {
       return JSON.writeValueAsString(export);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an export cannot be written", e);
+      throw new IllegalStateException("failed to serialize the export job", e);
     }
   }
 
   /**
-   * The file of an export that has ended.
+   * Opens the file of a finished export.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND when there is no such export of this caller, or not
-   *     yet; QUERY_NOT_FOUND when the file has expired; PERMISSION_DENIED when the caller could not
-   *     export it now
+   * @throws WeirException RESOURCE_NOT_FOUND if the caller has no such export or it has not
+   *     finished; QUERY_NOT_FOUND if the file has expired; PERMISSION_DENIED if the caller no
+   *     longer has the required privileges
    */
   public Content open(Caller caller, String id) throws IOException {
     Job job = new JobService(jobs.get(), guard).require(caller, id);
@@ -141,7 +146,10 @@ public final class Exports {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
           "The job " + id + " has no file.",
-          "An export has one when its state is SUCCEEDED: GET /api/v1/jobs/" + id + " tells.");
+          "The file is available once the export has SUCCEEDED. Check its state with "
+              + "GET /api/v1/jobs/"
+              + id
+              + ".");
     }
     requireAccess(caller, job);
     return new Content(file, new KeptResults(store.get()).openFile(id));
@@ -152,7 +160,7 @@ public final class Exports {
         JSON.treeToValue(
             JSON.readTree(job.result()).get(ExportedFile.ACCESS_FIELD), OutputAccess.class);
     if (access == null && !caller.admin()) {
-      // An earlier version stored no permissions; the query must at least still be authorized.
+      // Exports from older versions have no recorded permissions, so authorize the query again.
       BackgroundQuery query = JSON.readValue(job.arguments(), BackgroundExport.class).query();
       var unused =
           gateway.describe(

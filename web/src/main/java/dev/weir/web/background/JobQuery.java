@@ -17,12 +17,12 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A query that is a job, wherever it runs. Thread-safe. */
+/** A handle for a query that runs as a job on any worker. Thread-safe. */
 final class JobQuery implements QueryHandle {
   private static final Logger LOG = LoggerFactory.getLogger(JobQuery.class);
   private static final long LOOK_MILLIS = 250;
 
-  /** Who follows is told something at least this often: proxies cut off what is silent. */
+  /** Maximum interval between status updates, because proxies close idle connections. */
   private static final long SILENCE_MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final JobQueue jobs;
@@ -90,7 +90,10 @@ final class JobQuery implements QueryHandle {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (WeirException e) {
-      LOG.atWarn().addKeyValue("job", id()).setCause(e).log("a job is followed no longer");
+      LOG.atWarn()
+          .addKeyValue("job", id())
+          .setCause(e)
+          .log("stopped following the job after an error");
     }
   }
 
@@ -123,7 +126,7 @@ final class JobQuery implements QueryHandle {
     }
     throw new WeirException(
         ErrorCode.QUERY_NOT_FOUND,
-        "the query has not ended",
-        "Follow it until its state is SUCCEEDED.");
+        "the query has not finished",
+        "Wait until the query's state is SUCCEEDED.");
   }
 }

@@ -15,9 +15,9 @@ import dev.weir.queue.Job;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A job as the query that it is. Pure functions. */
+/** Converts a background query's job to a query status. Pure functions. */
 final class JobStatus {
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final int SQL_CHARS_MAX = 10_000;
@@ -91,7 +91,7 @@ final class JobStatus {
     try {
       return JSON.readValue(json, type);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a job's text is not JSON", e);
+      throw new IllegalStateException("the job's stored arguments or result are not valid JSON", e);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Queries that go on without whoever submitted them. */
+/** Background queries and exports, which continue after the client disconnects. */
 @NullMarked
 package dev.weir.web.background;
 

@@ -13,14 +13,14 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.ByteBuffers;
 
-/** A bound of a column as a person reads it. */
+/** Formats a column's lower or upper bound for display. */
 final class BoundText {
-  /** Longer text is cut. */
+  /** Longer strings are truncated. */
   static final int TEXT_MAX = 200;
 
   private BoundText() {}
 
-  /** {@code value} in Iceberg's own representation of {@code type}. */
+  /** Formats {@code value}, which is in Iceberg's internal representation of {@code type}. */
   static String of(Type type, Object value) {
     return switch (type.typeId()) {
       case DATE -> LocalDate.ofEpochDay((Integer) value).toString();

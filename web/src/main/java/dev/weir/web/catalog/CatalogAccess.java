@@ -2,14 +2,15 @@ package dev.weir.web.catalog;
 
 import org.apache.iceberg.catalog.Catalog;
 
-/** The way to the catalog, with the rights of the service. Thread-safe. */
+/** Provides the Iceberg catalog, accessed with the service's own privileges. Thread-safe. */
 @FunctionalInterface
 public interface CatalogAccess {
 
   /**
-   * The catalog; whoever asks first opens it, so that web serves before the catalog does.
+   * Returns the catalog, connecting on first use so that the web server can start before the
+   * catalog.
    *
-   * @throws org.apache.iceberg.exceptions.RESTException when it does not answer
+   * @throws org.apache.iceberg.exceptions.RESTException if the catalog is unavailable
    */
   Catalog open();
 }

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller may know of in the catalog. Meta says what that is, each time, so that a table is
- * there as soon as it is made and gone as soon as a right is; Iceberg's metadata, which is cached
- * by its location, says what the columns are. Thread-safe.
+ * Provides each caller's view of the catalog. Visibility is fetched from the meta service on every
+ * call, so new tables and revoked privileges take effect immediately. Schemas come from Iceberg
+ * metadata, cached by metadata location. Thread-safe.
  */
 public final class CatalogService {
   private final MetaCalls meta;
@@ -31,7 +31,7 @@ public final class CatalogService {
     this.metadata = new RelationMetadataCache(catalog);
   }
 
-  /** The whole tree, with the columns of every table and view. */
+  /** Returns the visible catalog tree, including the columns of every table and view. */
   public CatalogAnswer read(Caller caller) {
     VisibleCatalog visible = visible(caller);
     Map<String, List<CatalogTable>> tables = new TreeMap<>();
@@ -48,17 +48,17 @@ public final class CatalogService {
         visible.version());
   }
 
-  /** How many tables and views the caller may know of. */
+  /** Counts the tables and views visible to the caller. */
   public int count(Caller caller) {
     return visible(caller).relations().size();
   }
 
-  /** Whether there is such a table or view for the caller. */
+  /** Returns whether the table or view exists and is visible to the caller. */
   public boolean contains(Caller caller, String qualifiedName) {
     return visible(caller).relations().containsKey(qualifiedName);
   }
 
-  /** Whether the caller may read these tables without a row filter or column mask. */
+  /** Returns whether the caller may read these tables without a row filter or column mask. */
   public boolean mayRead(Caller caller, List<String> tables) {
     if (tables.isEmpty()) {
       return true;
@@ -69,7 +69,10 @@ public final class CatalogService {
         .allMatch(relation -> relation != null && relation.isUnrestricted());
   }
 
-  /** What changes with every snapshot of these tables, for those that the caller may know of. */
+  /**
+   * Returns the metadata locations of those tables that are visible to the caller. A location
+   * changes with every commit.
+   */
   public List<String> listStates(Caller caller, List<String> tables) {
     VisibleCatalog visible = visible(caller);
     return tables.stream()
@@ -79,7 +82,7 @@ public final class CatalogService {
         .toList();
   }
 
-  /** The columns of a relation, when the caller may know of it. */
+  /** Returns the columns of a relation, or empty if it is not visible to the caller. */
   public Optional<List<CatalogColumn>> findColumns(Caller caller, String namespace, String name) {
     return visible(caller)
         .find(namespace, name)
@@ -87,24 +90,24 @@ public final class CatalogService {
         .map(CatalogService::columns);
   }
 
-  /** Names that the caller may know of, {@code namespace.table}. */
+  /** Lists the relations visible to the caller, as {@code namespace.table}. */
   public List<String> listNames(Caller caller) {
     return List.copyOf(visible(caller).relations().keySet());
   }
 
   /**
-   * The name of a table or view as the catalog spells it, {@code namespace.table}.
+   * Resolves a table or view to its canonical {@code namespace.table} name.
    *
-   * @throws WeirException NAMESPACE_NOT_FOUND or TABLE_NOT_FOUND with the nearest name
+   * @throws WeirException NAMESPACE_NOT_FOUND or TABLE_NOT_FOUND, suggesting the closest name
    */
   public String findName(Caller caller, String namespace, String name) {
     return load(caller, namespace, name).relation().qualifiedName();
   }
 
   /**
-   * The relation with its metadata.
+   * Loads a relation and its metadata.
    *
-   * @throws WeirException NAMESPACE_NOT_FOUND or TABLE_NOT_FOUND with the nearest name
+   * @throws WeirException NAMESPACE_NOT_FOUND or TABLE_NOT_FOUND, suggesting the closest name
    */
   Loaded load(Caller caller, String namespace, String name) {
     VisibleCatalog visible = visible(caller);
@@ -125,7 +128,7 @@ public final class CatalogService {
         Suggestion.hint(namespace + "." + name, visible.relations().keySet()).orElse(null));
   }
 
-  /** A relation that the caller may know of, and its metadata. */
+  /** A relation visible to the caller, with its metadata. */
   record Loaded(VisibleRelation relation, RelationMetadata metadata) {}
 
   private VisibleCatalog visible(Caller caller) {

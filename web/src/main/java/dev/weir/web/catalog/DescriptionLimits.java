@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How much may be said of a table and its columns. Pure. */
+/** Validates the descriptions, owner and tags of a table and its columns. Pure functions. */
 final class DescriptionLimits {
-  /** Letters, as a Table resource has them. */
+  /** Maximum description length in characters, the same as in a Table resource. */
   static final int DOC_MAX = 10_000;
 
   static final int OWNER_MAX = 200;
@@ -21,12 +21,14 @@ final class DescriptionLimits {
   private DescriptionLimits() {}
 
   /**
-   * @throws WeirException BAD_REQUEST with the first thing that is too long or cannot be kept
+   * Validates a request.
+   *
+   * @throws WeirException BAD_REQUEST for the first value that is too long or cannot be stored
    */
   static void check(DescriptionRequest wanted) {
     if (Stream.of(wanted.doc(), wanted.owner(), wanted.tags(), wanted.columns())
         .allMatch(Objects::isNull)) {
-      throw refused("Nothing is to be changed.", "Give doc, owner, tags or columns.");
+      throw refused("The request contains no changes.", "Specify doc, owner, tags or columns.");
     }
     checkText("The description", wanted.doc(), DOC_MAX);
     checkLine("The owner", wanted.owner(), OWNER_MAX);
@@ -38,7 +40,8 @@ final class DescriptionLimits {
               (name, column) -> {
                 if (column == null) {
                   throw refused(
-                      "There is nothing to say of column '" + name + "'.", "Leave it out.");
+                      "The entry for column '" + name + "' is null.",
+                      "Omit the column, or specify its doc or tags.");
                 }
                 checkText("The description of " + name, column.doc(), DOC_MAX);
                 checkTags("column " + name, column.tags());
@@ -52,13 +55,14 @@ final class DescriptionLimits {
     }
     if (tags.size() > TAGS_MAX) {
       throw refused(
-          "These are " + tags.size() + " tags for " + whose + ".",
-          "There may be " + TAGS_MAX + ".");
+          "Too many tags for " + whose + ": " + tags.size() + ".",
+          "Use at most " + TAGS_MAX + " tags.");
     }
     for (String tag : tags) {
       if (tag == null || tag.isBlank() || tag.contains(",")) {
         throw refused(
-            "A tag of " + whose + " is empty or has a comma.", "Write a word or a few for each.");
+            "A tag of " + whose + " is empty or contains a comma.",
+            "Use one or more words without commas for each tag.");
       }
       checkLine("The tag '" + tag + "'", tag, TAG_MAX);
     }
@@ -67,7 +71,7 @@ final class DescriptionLimits {
   private static void checkLine(String what, @Nullable String text, int lettersMax) {
     checkText(what, text, lettersMax);
     if (text != null && text.lines().count() > 1) {
-      throw refused(what + " has more than one line.", "Write it in one.");
+      throw refused(what + " contains a line break.", "Use a single line.");
     }
   }
 
@@ -77,12 +81,14 @@ final class DescriptionLimits {
     }
     if (text.length() > lettersMax) {
       throw refused(
-          what + " has " + text.length() + " letters.", "It may have " + lettersMax + ".");
+          what + " is too long: " + text.length() + " characters.",
+          "Use at most " + lettersMax + " characters.");
     }
     boolean commands =
         text.chars().anyMatch(c -> Character.isISOControl(c) && "\n\r\t".indexOf(c) < 0);
     if (commands || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      throw refused(what + " has characters that are no text.", "Take them out.");
+      throw refused(
+          what + " contains control characters or invalid Unicode.", "Remove those characters.");
     }
   }
 

@@ -29,12 +29,12 @@ import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes descriptions, owners and tags into the Iceberg metadata of tables and views, in one
- * commit, so that other tools can read them. Only the given fields are written: when two people
- * change different fields at once, both changes are kept. Thread-safe.
+ * Writes descriptions, owners and tags to the Iceberg metadata of a table or view in one commit, so
+ * that other tools can read them. Only the specified fields are written, so concurrent changes to
+ * different fields are all preserved. Thread-safe.
  */
 final class DescriptionWriter {
-  /** So often it is tried again when others change the table at the same time. */
+  /** Maximum number of commit attempts when the table is modified concurrently. */
   private static final int ATTEMPTS_MAX = 20;
 
   private final CatalogAccess access;
@@ -44,10 +44,13 @@ final class DescriptionWriter {
   }
 
   /**
-   * @param relation that the caller may change
-   * @param wanted within the limits
-   * @throws WeirException COLUMN_NOT_FOUND, BAD_REQUEST for what a Table resource has, or for
-   *     columns of a view, TABLE_NOT_FOUND when it was dropped meanwhile, COMMIT_CONFLICT
+   * Commits the changes.
+   *
+   * @param relation a relation that the caller may alter
+   * @param wanted an already validated request
+   * @throws WeirException COLUMN_NOT_FOUND; BAD_REQUEST for a description managed by a Table
+   *     resource or for columns of a view; TABLE_NOT_FOUND if the relation was dropped;
+   *     COMMIT_CONFLICT
    */
   void write(VisibleRelation relation, DescriptionRequest wanted) {
     TableIdentifier name = relation.identifier();
@@ -63,7 +66,7 @@ final class DescriptionWriter {
         if (attempt == ATTEMPTS_MAX) {
           throw new WeirException(
               ErrorCode.COMMIT_CONFLICT,
-              "Others change " + name + " all the time.",
+              "Could not update " + name + " because of repeated concurrent changes.",
               "Nothing was written; try again.",
               e);
         }
@@ -106,11 +109,11 @@ final class DescriptionWriter {
     if (wanted.columns() != null && !wanted.columns().isEmpty()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          name + " is a view, whose columns have no descriptions of their own.",
+          name + " is a view, and view columns cannot have descriptions.",
           "Describe the view, or the columns of the tables that it reads.");
     }
     if (!(catalog instanceof ViewCatalog views)) {
-      throw new NoSuchViewException("the catalog has no views: %s", name);
+      throw new NoSuchViewException("the catalog does not support views: %s", name);
     }
     View view = views.loadView(name);
     UpdateViewProperties update = view.updateProperties();
@@ -130,7 +133,9 @@ final class DescriptionWriter {
         });
   }
 
-  /** The properties that say it of the table or view itself; empty ones are to go. */
+  /**
+   * Returns the property changes for the table or view itself. An empty value removes the property.
+   */
   private static Map<String, String> ofRelation(
       Map<String, String> said, DescriptionRequest wanted) {
     Map<String, String> properties = new HashMap<>();
@@ -153,13 +158,18 @@ final class DescriptionWriter {
     }
   }
 
-  /** What a resource has would be put back by it: no edit may be lost so. */
+  /**
+   * Rejects edits to a description managed by a Table resource, because reconciliation would revert
+   * them.
+   */
   private static void requireOwn(Map<String, String> said, int id, String whose) {
     if (Remarks.isDocManaged(said, id)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The description of " + whose + " is in a Table resource, which would put it back.",
-          "Change it there: in the file, in Git or with kubectl.");
+          "The description of "
+              + whose
+              + " is managed by a Table resource, which would revert this change.",
+          "Edit the Table resource in its file, in Git or with kubectl.");
     }
   }
 
@@ -171,8 +181,8 @@ final class DescriptionWriter {
       case CommitStateUnknownException unknown ->
           new WeirException(
               ErrorCode.COMMIT_STATE_UNKNOWN,
-              "The catalog did not answer whether the changes to " + name + " were written.",
-              "Read the table again.",
+              "The catalog did not confirm whether the changes to " + name + " were written.",
+              "Reload the table to check whether the changes were applied.",
               unknown);
       case RESTException silent ->
           new WeirException(
@@ -180,7 +190,7 @@ final class DescriptionWriter {
               "The catalog could not write the changes to " + name + ": " + silent.getMessage(),
               "Try again.",
               silent);
-      // A catalog in this process says so when its disk is full.
+      // An in-process catalog wraps errors such as a full disk.
       default -> failure.getCause() instanceof WeirException known ? known : failure;
     };
   }
@@ -188,7 +198,7 @@ final class DescriptionWriter {
   private static WeirException gone(TableIdentifier name, RuntimeException cause) {
     return new WeirException(
         ErrorCode.TABLE_NOT_FOUND,
-        "There is no table or view '" + name + "' any more.",
+        "The table or view '" + name + "' no longer exists.",
         null,
         cause);
   }

@@ -7,7 +7,8 @@ import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
 
 /**
- * Calls of the meta service with coded failures; how long one may take, its stub says. Thread-safe.
+ * Calls the meta service and translates gRPC errors to {@link WeirException}. The stub determines
+ * the deadline. Thread-safe.
  */
 public final class MetaCalls {
   private final MetaServiceBlockingStub meta;
@@ -19,7 +20,7 @@ public final class MetaCalls {
   /**
    * Makes one call.
    *
-   * @throws WeirException as meta says; UNAVAILABLE when it says nothing
+   * @throws WeirException with the meta service's error, or UNAVAILABLE if it does not respond
    */
   public <T> T call(Function<MetaServiceBlockingStub, T> call) {
     try {

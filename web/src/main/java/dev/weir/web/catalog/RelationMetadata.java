@@ -12,14 +12,14 @@ import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the metadata of a relation says, at one immutable location.
+ * The metadata of a table or view at one immutable metadata location.
  *
- * @param table null for a view; never refreshed, so it stays what it is
+ * @param table null for a view; never refreshed
  * @param view null for a table
  */
 record RelationMetadata(@Nullable Table table, @Nullable View view) {
 
-  /** The current columns. */
+  /** Returns the current schema. */
   Schema schema() {
     if (table != null) {
       return table.schema();
@@ -27,10 +27,10 @@ record RelationMetadata(@Nullable Table table, @Nullable View view) {
     if (view != null) {
       return view.schema();
     }
-    throw new IllegalStateException("neither table nor view");
+    throw new IllegalStateException("relation metadata has neither a table nor a view");
   }
 
-  /** What Iceberg keeps beside the columns, by name. */
+  /** Returns the Iceberg properties of the table or view. */
   Map<String, String> properties() {
     if (table != null) {
       return table.properties();
@@ -39,9 +39,9 @@ record RelationMetadata(@Nullable Table table, @Nullable View view) {
   }
 
   /**
-   * The column of that name; case only tells those apart that differ in nothing else.
+   * Finds a column by name, preferring an exact match over a case-insensitive one.
    *
-   * @throws WeirException COLUMN_NOT_FOUND with the nearest name
+   * @throws WeirException COLUMN_NOT_FOUND, suggesting the closest name
    */
   Types.NestedField findColumn(String name) {
     List<Types.NestedField> columns = schema().columns();
@@ -58,7 +58,7 @@ record RelationMetadata(@Nullable Table table, @Nullable View view) {
                         .orElse(null)));
   }
 
-  /** Names of the columns of the primary key, in key order; empty for a view. */
+  /** Returns the primary key column names in key order; empty for a view. */
   List<String> primaryKey() {
     Schema schema = schema();
     return schema.columns().stream()

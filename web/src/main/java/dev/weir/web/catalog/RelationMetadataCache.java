@@ -14,9 +14,7 @@ import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.NoSuchViewException;
 import org.apache.iceberg.exceptions.RESTException;
 
-/**
- * Metadata of tables and views, kept by location, which never changes what it holds. Thread-safe.
- */
+/** Caches table and view metadata by metadata location, whose content is immutable. Thread-safe. */
 final class RelationMetadataCache {
   private static final long RELATIONS_MAX = 2_000;
 
@@ -29,9 +27,9 @@ final class RelationMetadataCache {
   }
 
   /**
-   * The metadata of a relation; none when it was dropped meanwhile.
+   * Returns a relation's metadata, or empty if the relation has been dropped.
    *
-   * @throws WeirException UNAVAILABLE when the catalog does not answer
+   * @throws WeirException UNAVAILABLE if the catalog does not respond
    */
   Optional<RelationMetadata> find(VisibleRelation relation) {
     RelationMetadata known = byLocation.getIfPresent(relation.metadataLocation());
@@ -47,7 +45,7 @@ final class RelationMetadataCache {
     } catch (RESTException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "The catalog did not answer for " + relation.qualifiedName() + ": " + e.getMessage(),
+          "Could not load " + relation.qualifiedName() + " from the catalog: " + e.getMessage(),
           "Try again.",
           e);
     }
@@ -60,7 +58,7 @@ final class RelationMetadataCache {
       if (catalog instanceof ViewCatalog views) {
         return new RelationMetadata(null, views.loadView(name));
       }
-      throw new NoSuchViewException("the catalog has no views: %s", name);
+      throw new NoSuchViewException("the catalog does not support views: %s", name);
     }
     Table table = catalog.loadTable(name);
     return new RelationMetadata(table, null);

@@ -13,15 +13,15 @@ final class Remarks {
   static final String DOC = "comment";
   static final String OWNER = "owner";
 
-  /** Separated by commas. */
+  /** Property that holds the comma-separated tags. */
   static final String TAGS = "weir.tags";
 
-  /** Stands for the table itself in {@link #isDocManaged}: columns have ids from 1. */
+  /** Denotes the table itself in {@link #isDocManaged}. Column IDs start at 1. */
   static final int TABLE = 0;
 
   /**
-   * There when the table follows a Table resource: a word, and the ids of those whose descriptions
-   * the resource has, too.
+   * Property that is present if a Table resource manages the table. It holds a marker word and the
+   * field IDs whose descriptions the resource also sets.
    */
   private static final String MANAGED = "weir.managed";
 
@@ -35,17 +35,23 @@ final class Remarks {
     return split(properties.get(columnTagsKey(id)));
   }
 
-  /** By id, so that they stay when the column gets another name. */
+  /**
+   * Returns the property for a column's tags. It is keyed by field ID so that tags survive a column
+   * rename.
+   */
   static String columnTagsKey(int id) {
     return TAGS + "." + id;
   }
 
-  /** Whether the table follows a Table resource, which would make again what is dropped. */
+  /**
+   * Returns whether a Table resource manages the table and would recreate a dropped table or
+   * column.
+   */
   static boolean isManaged(Map<String, String> properties) {
     return !split(properties.get(MANAGED)).isEmpty();
   }
 
-  /** Whether a Table resource has the description, and would put it back. */
+  /** Returns whether a Table resource sets this description and would revert edits. */
   static boolean isDocManaged(Map<String, String> properties, int id) {
     return split(properties.get(MANAGED)).contains(Integer.toString(id));
   }

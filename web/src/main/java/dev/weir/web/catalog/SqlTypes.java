@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
-/** The SQL types of Iceberg's types, as {@code DESCRIBE} prints them. */
+/** Formats Iceberg types as the SQL type names that {@code DESCRIBE} prints. */
 final class SqlTypes {
   private SqlTypes() {}
 

@@ -4,13 +4,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the rows of one chart.
+ * A request for the data of one chart.
  *
- * @param filters by name of filter; a filter that is absent has its default, an empty value lifts
- *     it
- * @param asOf ISO 8601 instant to read the tables at; null: now
- * @param refresh true: neither read nor fill the result cache
- * @param rowsMax at most so many rows; null: the limit of the chart
+ * @param filters values by filter name; an absent filter uses its default, and an empty value
+ *     disables it
+ * @param asOf ISO 8601 instant at which to read the tables; null for now
+ * @param refresh true to bypass the result cache for both reads and writes
+ * @param rowsMax row limit; null for the chart's limit
  */
 public record ChartDataRequest(
     @Nullable Map<String, FilterValue> filters,

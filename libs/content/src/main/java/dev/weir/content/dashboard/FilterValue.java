@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a filter of a dashboard is set to.
+ * The selected value of a dashboard filter.
  *
- * @param values for a filter of type Values: any of them; null and empty: no restriction
- * @param min for Range and DateRange, inclusive; null: no lower bound
- * @param max as {@code min}
+ * @param values for a Values filter, the values to match; null or empty for no restriction
+ * @param min inclusive lower bound for Range and DateRange; null if unbounded
+ * @param max inclusive upper bound for Range and DateRange; null if unbounded
  */
 public record FilterValue(
     @Nullable List<@Nullable Object> values, @Nullable Object min, @Nullable Object max) {}

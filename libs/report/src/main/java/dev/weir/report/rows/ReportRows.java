@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a report shows to one person. Equal when it looks the same.
+ * The data of a report as seen by one user. Equal instances render identically.
  *
- * @param title of the whole
- * @param note what it is narrowed to, and of when it is
- * @param link to the same in the browser, beginning with a slash
- * @param spec as {@link ReportCharts#spec}
- * @param flow as {@link ReportCharts#flow}
- * @param charts by name, in order
- * @param tables whose rows they show, {@code namespace.table}
- * @param zone in which the queries ran and TIMESTAMPTZ values are shown
- * @param access the permissions behind the rows
+ * @param title the report title
+ * @param note summary of the applied filters and the data's timestamp
+ * @param link path of the same content in the web UI, starting with a slash
+ * @param spec see {@link ReportCharts#spec}
+ * @param flow see {@link ReportCharts#flow}
+ * @param charts results by chart name, in display order
+ * @param tables the tables that were read, as {@code namespace.table}
+ * @param zone time zone in which the queries ran and TIMESTAMPTZ values are shown
+ * @param access the permissions under which the rows were read
  */
 public record ReportRows(
     String title,
@@ -29,7 +29,7 @@ public record ReportRows(
     List<String> tables,
     ZoneId zone,
     OutputAccess access) {
-  /** Rows that are not stored. */
+  /** Creates report data that will not be stored and therefore needs no access check. */
   public ReportRows(
       String title,
       String note,
@@ -42,15 +42,15 @@ public record ReportRows(
     this(title, note, link, spec, flow, charts, tables, zone, OutputAccess.PUBLIC);
   }
 
-  /** A sentence for each chart that has failed. */
+  /** Returns one message per failed chart. */
   public List<String> failureNotices() {
     return charts.entrySet().stream()
         .filter(chart -> chart.getValue().error() != null)
-        .map(chart -> chart.getKey() + " has failed: " + chart.getValue().error())
+        .map(chart -> chart.getKey() + " failed: " + chart.getValue().error())
         .toList();
   }
 
-  /** How many charts have failed. */
+  /** Returns the number of failed charts. */
   public long failures() {
     return charts.values().stream().filter(chart -> chart.error() != null).count();
   }

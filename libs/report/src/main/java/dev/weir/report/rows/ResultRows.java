@@ -14,13 +14,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Turns the result of a query that succeeded into {@link ChartRows}. Thread-safe. */
+/** Converts the result of a successful query to {@link ChartRows}. Thread-safe. */
 public final class ResultRows {
   private static final int JSON_BYTES_MAX = 64 << 20;
 
   private ResultRows() {}
 
-  /** The rows up to the limit of the request, for a PDF, an image or a page. */
+  /** Reads rows up to the request's limit, for rendering as PDF, PNG or HTML. */
   static ChartRows forRendering(QueryGateway gateway, QueryRequest request, QueryHandle result) {
     QueryStatus status = result.status();
     boolean truncated = status.stats().truncated();
@@ -34,11 +34,11 @@ public final class ResultRows {
   }
 
   /**
-   * The result for a CSV or Excel file.
+   * Prepares the result for a CSV or Excel file.
    *
-   * @param jsonRowsMax rows that are also read as JSON, for a message
-   * @throws WeirException RESULT_TOO_LARGE if the server has truncated the result at a limit that
-   *     the request did not ask for
+   * @param jsonRowsMax number of rows to also read as JSON, for a webhook message
+   * @throws WeirException RESULT_TOO_LARGE if the server truncated the result at a limit other than
+   *     the requested one
    */
   public static ChartRows forFile(
       QueryGateway gateway, QueryRequest request, QueryHandle result, int jsonRowsMax) {
@@ -68,8 +68,8 @@ public final class ResultRows {
       if (out.full) {
         throw new WeirException(
             ErrorCode.RESULT_TOO_LARGE,
-            "The rows of a report may have " + (JSON_BYTES_MAX >> 20) + " MB.",
-            "Aggregate in the query, or choose fewer columns.",
+            "The report's rows exceed the limit of " + (JSON_BYTES_MAX >> 20) + " MB.",
+            "Aggregate in the query, or select fewer columns.",
             e);
       }
       throw new UncheckedIOException(e);
@@ -90,7 +90,7 @@ public final class ResultRows {
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (length > JSON_BYTES_MAX - kept.size()) {
         full = true;
-        throw new IOException("no room");
+        throw new IOException("output size limit exceeded");
       }
       kept.write(bytes, offset, length);
     }

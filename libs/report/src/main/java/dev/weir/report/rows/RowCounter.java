@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the rows of a query whose result was truncated, for "first N of M rows". Thread-safe. */
 public final class RowCounter {
-  /** The chart waits for the count, and is still correct without it. */
+  /** Short because the chart waits for the count, which is optional. */
   private static final long TIMEOUT_MILLIS = 5_000;
 
   private RowCounter() {}
 
   /**
-   * The number of rows that {@code query} returns without its row limit, for the same caller,
-   * filters and point in time.
+   * Counts the rows that {@code query} returns without its row limit, for the same caller, filters
+   * and point in time.
    *
    * @return null if counting fails or times out, or if the statement cannot be a subquery; the
-   *     chart then reports more rows without their number
+   *     chart is then marked as truncated without a total
    */
   public static @Nullable Long count(QueryGateway gateway, QueryRequest query) {
     QueryRequest counting =
@@ -47,7 +47,7 @@ public final class RowCounter {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    // One row of one number: [[15000]].
+    // The JSON is a single row with one number, such as [[15000]].
     return Long.valueOf(json.toString(StandardCharsets.UTF_8).replaceAll("\\D", ""));
   }
 

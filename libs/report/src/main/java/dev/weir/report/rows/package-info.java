@@ -1,4 +1,4 @@
-/** What a report shows, as rows. */
+/** Runs the queries of a report and collects their results. */
 @NullMarked
 package dev.weir.report.rows;
 
