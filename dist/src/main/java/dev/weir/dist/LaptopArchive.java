@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Weir for machines like this one as a single file: launcher, Java runtime, application and
- * examples. The same commit makes the same bytes as long as the build makes the same classes.
+ * The standalone distribution for the current platform: one archive with the launcher, Java
+ * runtime, application and examples. The archive is reproducible for a commit as long as the
+ * compiled classes are.
  */
 public final class LaptopArchive {
   private static final String JAR = "local-";
@@ -29,7 +30,7 @@ public final class LaptopArchive {
   private final BuildCache cache;
 
   /**
-   * @param clone whose module {@code local} is built
+   * @param clone the repository root; the server application must already be built
    */
   public LaptopArchive(Path clone, BuildCache cache) {
     this.clone = clone;
@@ -37,7 +38,7 @@ public final class LaptopArchive {
     this.cache = cache;
   }
 
-  /** Writes {@code weir-VERSION-OS-ARCH.tar.gz} into the folder. */
+  /** Writes {@code weir-VERSION-OS-ARCH.tar.gz} into the directory. */
   public Path write(Path folder) throws IOException {
     String name = "weir-" + version() + "-" + platform();
     Path archive = folder.resolve(name + ".tar.gz");
@@ -67,12 +68,12 @@ public final class LaptopArchive {
       writer.tree(app.resolve(part), libraries + "/app/" + part);
     }
     writer.copy(app.resolve("quarkus-run.jar"), libraries + "/app/quarkus-run.jar");
-    // Classes get smaller when they are compressed together than one by one in their jars.
+    // Store the jars uncompressed: classes compress better together than individually.
     new NativeLibraries(System.getProperty("os.arch"), 0)
         .write(app.resolve("lib"), writer, libraries + "/app/lib", libraries + "/native");
   }
 
-  /** As the built application is called. */
+  /** Returns the version from the file name of the application jar. */
   private String version() throws IOException {
     try (Stream<Path> jars = Files.list(app.resolve("app"))) {
       return jars.map(jar -> jar.getFileName().toString())
@@ -88,7 +89,7 @@ public final class LaptopArchive {
     }
   }
 
-  /** As {@code uname -sm} says it, in small letters. */
+  /** Returns the platform as {@code uname -sm} reports it, in lower case. */
   private static String platform() {
     String architecture = System.getProperty("os.arch");
     return System.getProperty("os.name").toLowerCase(Locale.ROOT)
@@ -96,11 +97,14 @@ public final class LaptopArchive {
         + (architecture.equals("amd64") ? "x86_64" : architecture);
   }
 
-  /** All files are as old as the commit: a newer version is seen to be another. */
+  /**
+   * Returns the commit time, which is used as the modification time of all files so that versions
+   * can be distinguished.
+   */
   private Instant committed() {
     Command log = Command.of("git", "log", "-1", "--format=%ct").in(clone);
     return Command.exists("git") && log.succeeds()
-        ? Instant.ofEpochSecond(Long.parseLong(log.run("ask for the commit").strip()))
+        ? Instant.ofEpochSecond(Long.parseLong(log.run("read the commit time").strip()))
         : Instant.now();
   }
 }

@@ -15,18 +15,16 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Native libraries that jars carry for every platform, as one platform needs them: the large ones
- * unpacked, in a folder of {@code java.library.path}, since they would be unpacked from the jar at
- * each start, and jars prefer their own. Pure but for reading.
+ * Strips the native libraries of other platforms from jars and extracts the large remaining ones
+ * into a {@code java.library.path} directory. They must be removed from the jar, because a bundled
+ * copy takes precedence and is unpacked on every start. Does not modify its input.
  */
 final class NativeLibraries {
   private static final Pattern UNPACKED =
       Pattern.compile("lib(duckdb_java|rocksdbjni)[^/]*\\.(so|jnilib|dll)[^/]*");
   private static final Pattern NATIVE = Pattern.compile(".*\\.(so|jnilib|dylib|dll)");
 
-  /**
-   * In the names of libraries for Linux on other C libraries, and for other systems that have .so.
-   */
+  /** Matches libraries for other C libraries and for other systems that use the .so suffix. */
   private static final Pattern ELSEWHERE = Pattern.compile("(?i).*(musl|android|freebsd|sunos).*");
 
   /**
@@ -42,7 +40,7 @@ final class NativeLibraries {
   /** Identifies these rules in the hash of a cached layer. */
   static final String RULES = String.join(" ", X86_NAMES, ARM_NAMES, OTHER_NAMES);
 
-  /** Names in the jar, and those by which a JVM looks for them. */
+  /** A library's file name in the jar, and the name under which the JVM loads it. */
   private record Library(String carried, String loaded) {}
 
   private static final List<Library> X86 =
@@ -59,9 +57,9 @@ final class NativeLibraries {
   private final int level;
 
   /**
-   * @param architecture as {@code os.arch} says it
-   * @param level of compression of every jar, from 0 to 9; -1 leaves those as they are that need no
-   *     change
+   * @param architecture the target architecture, as in {@code os.arch}
+   * @param level the compression level for all jars, from 0 to 9; -1 copies jars that need no
+   *     change as they are
    */
   NativeLibraries(String architecture, int level) {
     boolean arm = architecture.equals("aarch64");
@@ -71,7 +69,10 @@ final class NativeLibraries {
     this.level = level;
   }
 
-  /** Adds a folder of jars without native libraries, and these to another folder. */
+  /**
+   * Writes the stripped jars under {@code path} and the extracted libraries under {@code
+   * librariesPath}.
+   */
   void write(Path jars, LayerWriter layer, String path, String librariesPath) throws IOException {
     List<Path> files;
     try (Stream<Path> walk = Files.walk(jars)) {
@@ -124,7 +125,7 @@ final class NativeLibraries {
         ZipEntry original = entries.nextElement();
         if (!isLeftOut(original.getName())) {
           ZipEntry entry = new ZipEntry(original.getName());
-          // The time of day in the zip's own terms, so that no time zone gets into the bytes.
+          // Copy the zip's local time, so that the output does not depend on the time zone.
           entry.setTimeLocal(original.getTimeLocal());
           copy.putNextEntry(entry);
           try (InputStream content = jar.getInputStream(original)) {

@@ -22,11 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The operator's training: it serves a real API server, which has no nodes, until it has made the
- * quickstart's objects.
+ * The operator's AOT training run: it reconciles the quickstart against a real API server without
+ * nodes.
  *
- * @param project folder with the chart and the quickstart
- * @param binaries of the API server
+ * @param project the repository root, which contains the chart and the quickstart
+ * @param binaries provides the control plane executables
  */
 record OperatorTraining(Path project, ClusterBinaries binaries)
     implements StartupCacheLayer.Training {
@@ -56,7 +56,10 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
     }
   }
 
-  /** Neither would, when somebody interrupts the training. */
+  /**
+   * Stops the operator and the cluster when this JVM exits. Both are detached and would survive an
+   * interrupted training run.
+   */
   private static void endWithThisProcess(Process operator, LocalCluster cluster) {
     Runtime.getRuntime()
         .addShutdownHook(
@@ -114,7 +117,7 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
             .run("train the operator");
   }
 
-  /** The JVM writes the cache when it is asked to end. */
+  /** Stops the operator gracefully, which makes its JVM write the cache. */
   private static void end(Process operator, Path log) throws IOException {
     operator.children().forEach(ProcessHandle::destroy);
     try {
@@ -126,7 +129,7 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
     }
     throw new WeirException(
         ErrorCode.DEADLINE_EXCEEDED,
-        "the operator's training did not end; it said\n" + Files.readString(log),
-        "A very busy machine may only need another try.");
+        "the operator did not exit after its training run; its log:\n" + Files.readString(log),
+        "On a very busy host, trying again may be enough.");
   }
 }

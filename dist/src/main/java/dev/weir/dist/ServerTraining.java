@@ -4,7 +4,7 @@ import dev.weir.e2e.cluster.process.Command;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The data plane's training: the server starts each of its parts, uses them and ends. */
+/** The data plane's AOT training run: the server starts each component, exercises it and exits. */
 public final class ServerTraining {
   private static final String WORK = StartupCacheLayer.WORK;
   private static final String TLS = WORK + "/tls";
@@ -12,13 +12,13 @@ public final class ServerTraining {
   private ServerTraining() {}
 
   /**
-   * The run, of which nothing is left from an earlier one.
+   * Deletes the data of earlier runs and returns the training command.
    *
-   * @param minio an object store's program, of this machine
-   * @param option of the JVM
+   * @param minio the MinIO executable on the host
+   * @param option the JVM options
    */
   public static Command of(UnpackedImage image, Path minio, String option) {
-    Command.of("rm", "-rf", image.file(WORK).toString()).run("delete what was trained before");
+    Command.of("rm", "-rf", image.file(WORK).toString()).run("delete the previous training data");
     image.writable(WORK);
     image.writable(TLS);
     TrainingTls.write(image.file(TLS));
@@ -39,7 +39,10 @@ public final class ServerTraining {
             "/" + TLS));
   }
 
-  /** What a pod of meta or web sets: the laptop's process has no HTTPS. */
+  /**
+   * Returns the HTTPS options that meta and web pods set. Standalone mode does not enable HTTPS by
+   * default.
+   */
   private static String https() {
     return " -Dquarkus.tls.key-store.pem.0.cert=/%1$s/tls.crt".formatted(TLS)
         + " -Dquarkus.tls.key-store.pem.0.key=/%1$s/tls.key".formatted(TLS)

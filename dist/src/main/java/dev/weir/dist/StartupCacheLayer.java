@@ -9,38 +9,41 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /**
- * The JVM's ahead-of-time cache for an image: classes as they are after loading and linking, and
- * what is known of their methods. It is good only for the same JVM over the same class path, so the
- * image itself makes it: it runs once and does what it is for.
+ * The layer with an image's JVM ahead-of-time cache: loaded and linked classes, and method
+ * profiles. The cache is valid only for the same JVM and class path, so it is created by a training
+ * run of the image itself.
  */
 public final class StartupCacheLayer {
-  /** Where the cache is in the image. */
+  /** The path of the cache in the image. */
   public static final String CACHE = "opt/weir/aot/weir.aot";
 
-  /** A folder for training, which the image's user may write to. */
+  /** The working directory of the training run, writable by the image's user. */
   static final String WORK = "tmp/training";
 
   private static final String VERSION = "4";
   private static final String MADE = WORK + "/weir.aot";
 
-  /** A share of a large machine would be a heap with other pointers, and a cache for no pod. */
+  /**
+   * A fixed heap size. The default on a large host would change the object pointer format and make
+   * the cache unusable in pods.
+   */
   private static final String HEAP = " -Xmx1g";
 
   private StartupCacheLayer() {}
 
-  /** A run of the image that uses what is to be in the cache, and ends in peace. */
+  /** A run of the image that exercises the code to be cached and exits cleanly. */
   @FunctionalInterface
   interface Training {
     /**
-     * Does it.
+     * Performs the training run.
      *
-     * @param image in which {@link #WORK} is empty
-     * @param option that the JVM needs, or several
+     * @param image the unpacked image, in which {@link #WORK} is empty
+     * @param option the JVM options that the run must use
      */
     void run(UnpackedImage image, String option) throws IOException;
   }
 
-  /** Finds the layer that goes over the image, or makes it. */
+  /** Returns the cached layer for the image, running the training first if necessary. */
   static Layer require(ClusterBinaries binaries, Image image, Training training) {
     InputHash hash = new InputHash().add(VERSION).addAll(image.entrypoint());
     image.layers().forEach(layer -> hash.add(layer.digest()));
@@ -49,7 +52,7 @@ public final class StartupCacheLayer {
         "startup-cache",
         hash,
         layer -> {
-          binaries.progress().say("training the start-up cache of " + image.reference());
+          binaries.progress().say("training the startup cache of " + image.reference());
           write(binaries, image, training, layer);
         });
   }

@@ -8,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** The certificate with which the parts of a training run know one another. */
+/** The certificate that components use for mutual TLS during a training run. */
 final class TrainingTls {
   private static final String ADDRESS = "127.0.0.1";
 
   private TrainingTls() {}
 
-  /** Writes it into an empty folder, as a pod has it mounted. */
+  /**
+   * Writes the certificate, key and CA into an empty directory, in the layout of a pod's mounted
+   * Secret.
+   */
   static void write(Path folder) {
     CertificateAuthority authority = new CertificateAuthority("training");
     Credential parts = authority.peer("CN=training", ADDRESS);

@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The files of an image in a folder, as a container would see them, so that what is in it can be
- * run without a container runtime. Needs root.
+ * An image unpacked into a directory, so that it can be run without a container runtime. Requires
+ * root.
  *
- * @param image whose files they are
- * @param folder with everything; theirs is below it
+ * @param image the image
+ * @param folder the working directory; the image's root file system is in a subdirectory
  */
 public record UnpackedImage(Image image, Path folder) {
-  /** A bucket that what runs finds in its network, as URL with keys. */
+  /** The URL, including credentials, of a bucket in the process's isolated network. */
   static final String BUCKET = "http://training:only-for-training@127.0.0.1:9000/weir";
 
   private static final String ISOLATED = "isolated.sh";
   private static final String CONTAINER = "container.sh";
 
-  /** Unpacks an image into an empty folder. */
+  /** Unpacks an image into an empty directory. */
   public static UnpackedImage into(Path folder, Image image) throws IOException {
     UnpackedImage unpacked = new UnpackedImage(image, folder);
     Files.createDirectory(unpacked.root());
@@ -44,10 +44,11 @@ public record UnpackedImage(Image image, Path folder) {
   }
 
   /**
-   * The image's own program with its user and its environment, in a network of its own.
+   * Returns a command that runs the image's entrypoint with its user and environment in an isolated
+   * network.
    *
-   * @param minio an object store's program, of this machine
-   * @param variables more of them
+   * @param minio the MinIO executable on the host
+   * @param variables additional environment variables
    */
   public Command program(Path minio, Map<String, String> variables) {
     return started(
@@ -55,9 +56,10 @@ public record UnpackedImage(Image image, Path folder) {
   }
 
   /**
-   * The image's own program with its user and its environment, in this machine's network.
+   * Returns a command that runs the image's entrypoint with its user and environment in the host
+   * network.
    *
-   * @param variables more of them
+   * @param variables additional environment variables
    */
   Command program(Map<String, String> variables) {
     return started(Command.of("unshare"), List.of(script(CONTAINER)), variables);
@@ -78,12 +80,12 @@ public record UnpackedImage(Image image, Path folder) {
     return command.and(image.entrypoint().toArray(String[]::new));
   }
 
-  /** Where a file of the image lies on this machine. */
+  /** Returns the host path of a file in the image. */
   public Path file(String path) {
     return root().resolve(path);
   }
 
-  /** Makes a folder that the image's user may write to. */
+  /** Creates a directory that is writable by the image's user. */
   public void writable(String path) {
     try {
       give(Files.createDirectories(file(path)));
@@ -92,16 +94,16 @@ public record UnpackedImage(Image image, Path folder) {
     }
   }
 
-  /** Adds a copy of a file that belongs to the image's user. */
+  /** Copies a file into the image and makes the image's user its owner. */
   void add(Path original, String path) throws IOException {
     give(Files.copy(original, file(path)));
   }
 
   private void give(Path file) {
-    Command.of("chown", image.user(), file.toString()).run("give away " + file);
+    Command.of("chown", image.user(), file.toString()).run("change the owner of " + file);
   }
 
-  /** Deletes everything. */
+  /** Deletes the working directory. */
   public void delete() {
     Command.of("rm", "-rf", "--one-file-system", folder.toString()).run("delete " + folder);
   }

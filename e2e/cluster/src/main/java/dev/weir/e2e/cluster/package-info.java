@@ -1,6 +1,6 @@
 /**
- * A real Kubernetes on this machine, for tests and for whoever develops Weir: control plane, nodes
- * with real pods, DNS; without Docker and without installing anything.
+ * A local Kubernetes cluster for tests and development, with a control plane, nodes that run real
+ * pods, and DNS. Requires neither Docker nor any installation.
  */
 @NullMarked
 package dev.weir.e2e.cluster;

@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * etcd, API server, controller manager and scheduler: which arguments each is started with.
+ * Starts etcd, the API server, the controller manager and the scheduler, and defines their
+ * arguments.
  *
- * @param layout of the cluster
- * @param binaries folder with the programs
- * @param endpoints where each part listens
+ * @param layout the cluster's paths and names
+ * @param binaries the directory with the executables
+ * @param endpoints the addresses that the components listen on
  */
 record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints endpoints) {
   static final String ETCD = "etcd";
@@ -19,13 +20,13 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
   static final String CONTROLLER_MANAGER = "kube-controller-manager";
   static final String SCHEDULER = "kube-scheduler";
 
-  /** Starts etcd and the API server, which waits for etcd by itself. */
+  /** Starts etcd and the API server. The API server waits for etcd on its own. */
   void startStore(ProcessLedger processes, Command prefix) {
     start(processes, prefix, ETCD, etcd());
     start(processes, prefix, API_SERVER, apiServer());
   }
 
-  /** Starts what needs an API server that answers. */
+  /** Starts the controller manager and the scheduler. The API server must be ready. */
   void startControllers(ProcessLedger processes, Command prefix) {
     start(processes, prefix, CONTROLLER_MANAGER, controllerManager());
     start(processes, prefix, SCHEDULER, scheduler());
@@ -34,8 +35,8 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
   private void start(ProcessLedger processes, Command prefix, String part, List<String> arguments) {
     Command command =
         prefix.and(binaries.resolve(part).toString()).and(arguments.toArray(String[]::new));
-    // Without pods there is memory to spare, and collecting garbage less often saves a tenth of the
-    // processor time.
+    // A cluster without pods has spare memory, and less frequent garbage collection saves 10% of
+    // the CPU time.
     processes.start(part, endpoints.onLoopback() ? command.with("GOGC", "400") : command);
   }
 
@@ -50,7 +51,7 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
         "--listen-peer-urls=" + peer,
         "--initial-advertise-peer-urls=" + peer,
         "--initial-cluster=default=" + peer,
-        // A cluster for tests ends with its data: nothing has to outlive the machine.
+        // Test cluster data is disposable and does not have to survive a host crash.
         "--unsafe-no-fsync",
         "--log-level=warn");
   }
@@ -86,7 +87,7 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
                 "--requestheader-group-headers=X-Remote-Group",
                 "--requestheader-extra-headers-prefix=X-Remote-Extra-"));
     if (endpoints.onLoopback()) {
-      // The service "kubernetes" may not point to loopback, and nobody would use it.
+      // The "kubernetes" Service cannot point to loopback, and no pod exists to use it.
       arguments.add("--endpoint-reconciler-type=none");
     }
     return arguments;
@@ -104,20 +105,21 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
                 "--root-ca-file=" + pki("ca.crt"),
                 "--cluster-signing-cert-file=" + pki("ca.crt"),
                 "--cluster-signing-key-file=" + pki("ca.key"),
-                // It makes this folder, and the default is one of the machine's own.
+                // The controller manager creates this directory, and the default is a system path
+                // on the host.
                 "--flex-volume-plugin-dir=" + layout.folder().resolve("volume-plugins"),
-                // There is one of each; an election would only cost time.
+                // There is only one instance, so leader election would only delay startup.
                 "--leader-elect=false",
                 // At the default rate the first start takes five seconds longer.
                 "--kube-api-qps=500",
                 "--kube-api-burst=1000",
-                // A lost node is noticed after 8 s; the default is 50 s.
+                // Detect a lost node after 8 s instead of the default 50 s.
                 "--node-monitor-grace-period=8s",
                 "--node-monitor-period=1s",
                 "--horizontal-pod-autoscaler-sync-period=5s"));
     if (endpoints.onLoopback()) {
-      // Pods of tests without nodes: endpoints for them are refused and tried again, a quarter of
-      // all requests.
+      // Without nodes, the endpoints of test pods are rejected and retried, which accounts for a
+      // quarter of all requests.
       arguments.add("--controllers=*,-endpoints-controller,-endpointslice-controller");
     }
     return arguments;

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Where the parts of a control plane listen.
+ * The addresses and ports of the control plane components.
  *
- * @param address by which the API server is reached by the other parts
- * @param bindAddress on which it listens
- * @param apiPort of the API server
- * @param etcdPort for clients of etcd, on loopback
- * @param etcdPeerPort for other members, of which there are none, on loopback
- * @param controllerManagerPort health of the controller manager, on loopback
- * @param schedulerPort health of the scheduler, on loopback
+ * @param address the address at which other components reach the API server
+ * @param bindAddress the address that the API server binds to
+ * @param apiPort the API server's port
+ * @param etcdPort etcd's client port, on loopback
+ * @param etcdPeerPort etcd's peer port, on loopback; unused because etcd has a single member
+ * @param controllerManagerPort the controller manager's health port, on loopback
+ * @param schedulerPort the scheduler's health port, on loopback
  */
 record ControlPlaneEndpoints(
     String address,
@@ -35,10 +35,12 @@ record ControlPlaneEndpoints(
   private static final int PORT_MAX = 30_000;
   private static final int ATTEMPTS_MAX = 100;
 
-  /** Keeps the sockets from the garbage collector, which would close them. */
+  /**
+   * Strong references to the reservation sockets, which garbage collection would otherwise close.
+   */
   private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
-  /** In a network namespace of its own, where every port is free. */
+  /** Returns the default ports, for a control plane in its own network namespace. */
   static ControlPlaneEndpoints inNamespace() {
     return new ControlPlaneEndpoints(
         ClusterLayout.CONTROL_PLANE_ADDRESS,
@@ -50,7 +52,7 @@ record ControlPlaneEndpoints(
         10259);
   }
 
-  /** On the host's loopback. */
+  /** Returns free ports on the host's loopback interface. */
   static ControlPlaneEndpoints onFreePorts() {
     List<Integer> ports = freePorts(5);
     return new ControlPlaneEndpoints(
@@ -64,9 +66,9 @@ record ControlPlaneEndpoints(
   }
 
   /**
-   * Different free ports of loopback. Building the programs that listen on them can take minutes.
-   * So the ports lie below the range from which Linux picks ports for other sockets, and a UDP
-   * socket with the same number reserves each against other clusters and tests until this JVM ends.
+   * Reserves distinct free loopback ports. Building the executables that will bind them can take
+   * minutes, so the ports are chosen below Linux's ephemeral range, and a UDP socket on the same
+   * port reserves each against other clusters and tests until this JVM exits.
    */
   static List<Integer> freePorts(int count) {
     List<Integer> ports =
@@ -79,8 +81,8 @@ record ControlPlaneEndpoints(
     if (ports.size() < count) {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
-          "too few ports from " + PORT_MIN + " to " + PORT_MAX + " are free",
-          "Stop programs that listen there and try again.");
+          "not enough free ports between " + PORT_MIN + " and " + PORT_MAX,
+          "Stop the processes that listen in this range and try again.");
     }
     return ports;
   }

@@ -7,17 +7,17 @@ import java.net.Socket;
 import java.nio.file.Path;
 
 /**
- * A port of the host's loopback that leads into a network namespace.
+ * A port forward from the host's loopback interface into a network namespace.
  *
- * @param port on loopback
- * @param namespace from which is dialled
+ * @param port the loopback port
+ * @param namespace the namespace in which outgoing connections are opened
  */
 record Forwarding(int port, String namespace) {
 
   /**
-   * What has to run for it.
+   * Returns the command that forwards the port to the target address.
    *
-   * @param program the one that forwards
+   * @param program the forwarder executable
    */
   Command to(Path program, String address, int targetPort) {
     return Command.of(
@@ -27,7 +27,7 @@ record Forwarding(int port, String namespace) {
         address + ":" + targetPort);
   }
 
-  /** Whether somebody listens on the port. */
+  /** Returns whether the local port accepts connections. */
   boolean isOpen() {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       return socket.isConnected();

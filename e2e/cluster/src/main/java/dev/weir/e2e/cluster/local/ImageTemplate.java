@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The root folder of a containerd that knows some images, in the cache. A node begins with a copy
- * of it that shares its files, and so has gigabytes of images within a second.
+ * A cached containerd root directory with preloaded images. Each node starts with a hard-linked
+ * copy, which provides gigabytes of images within a second.
  *
- * @param root never changed after it was made
+ * @param root the directory; immutable once created
  */
 record ImageTemplate(Path root) {
   private static final String VERSION = "2";
   private static final String ROOT = "containerd";
   private static final int DATABASE_DEPTH = 2;
 
-  /** Finds the template for these images or makes it. */
+  /** Returns the cached template for these images, creating it first if necessary. */
   static ImageTemplate require(ClusterBinaries binaries, List<Image> images) {
     NodeTools tools = new NodeTools(binaries.tools());
     InputHash hash = new InputHash().add(VERSION).add(tools.root().getFileName().toString());
@@ -41,15 +41,16 @@ record ImageTemplate(Path root) {
     return new ImageTemplate(entry.resolve(ROOT));
   }
 
-  /** Makes the root folder of a node's containerd, which is not there yet. */
+  /** Copies the template to a node's containerd root directory, which must not exist yet. */
   void copyTo(Path folder) {
     Command copy = Command.of("cp", "--archive");
     if (!copy.and("--link", root.toString(), folder.toString()).succeeds()) {
-      // Another file system: links cannot lead there.
+      // Hard links cannot cross file systems, so fall back to copying.
       Command.of("rm", "-rf", folder.toString()).run("delete " + folder);
       copy.and(root.toString(), folder.toString()).run("copy the images to " + folder);
     }
-    // Files of images are only read. Databases are written to, so each node has its own.
+    // Image files are read-only and can be shared. Databases are written to, so each node needs its
+    // own copy.
     for (Path database : databases()) {
       Path own = folder.resolve(root.relativize(database));
       Command.of("cp", "--remove-destination", database.toString(), own.toString())

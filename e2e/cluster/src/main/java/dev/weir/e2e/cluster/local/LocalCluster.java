@@ -17,8 +17,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A cluster of this machine's own processes. The object holds nothing but names: any number of JVMs
- * may have one for the same cluster.
+ * A cluster that runs as processes on this host. The object holds only names and paths, so several
+ * JVMs can refer to the same cluster.
  */
 public final class LocalCluster implements TestCluster {
   private static final int FILES_PORT = 8080;
@@ -48,7 +48,7 @@ public final class LocalCluster implements TestCluster {
     return layout.name();
   }
 
-  /** The folder with everything of the cluster, logs included. */
+  /** Returns the directory with the cluster's files and logs. */
   public Path folder() {
     return layout.folder();
   }
@@ -68,13 +68,13 @@ public final class LocalCluster implements TestCluster {
     return ClusterClients.administrator(layout);
   }
 
-  /** Whether every process of it that was started still runs. */
+  /** Returns whether all started processes are still running. */
   public boolean isRunning() {
     List<ProcessRecord> processes = processes();
     return !processes.isEmpty() && processes.stream().allMatch(ProcessRecord::isRunning);
   }
 
-  /** Every process that was started for it and not stopped again. */
+  /** Returns the processes that were started and not explicitly stopped. */
   public List<ProcessRecord> processes() {
     return layout.processes().list();
   }
@@ -122,14 +122,14 @@ public final class LocalCluster implements TestCluster {
         .start(
             "forward-%s-%d".formatted(address, port),
             forwarding.to(binaries.forward(), address, port));
-    Waiting.until("the way to " + address, forwarding::isOpen);
+    Waiting.until("the port forward to " + address, forwarding::isOpen);
     return forwarding.port();
   }
 
   @Override
   public void powerCut(String node) {
     new LocalNode(layout, node).powerCut();
-    progress.say(node + " has lost its power");
+    progress.say(node + " is powered off");
   }
 
   @Override

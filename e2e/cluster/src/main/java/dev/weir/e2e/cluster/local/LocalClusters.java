@@ -14,14 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The clusters of this machine: making one, and finding it again from another process. */
+/** Creates local clusters and finds existing ones, including those started by another process. */
 public final class LocalClusters {
   private final Path clone;
   private final Progress progress;
 
   /**
-   * @param clone folder of the project, with the sources of the cluster's programs
-   * @param progress told what happens
+   * @param clone the repository root, which contains the sources of the cluster's executables
+   * @param progress receives progress messages
    */
   public LocalClusters(Path clone, Progress progress) {
     this.clone = clone;
@@ -29,10 +29,10 @@ public final class LocalClusters {
   }
 
   /**
-   * Makes a cluster and waits until it can be used. Without root it is a control plane alone, and
-   * that is said.
+   * Creates a cluster and waits until it is ready. Without root, starts only a control plane and
+   * prints a warning.
    *
-   * @throws WeirException {@code ALREADY_EXISTS} when there is one, or the remains of one
+   * @throws WeirException {@code ALREADY_EXISTS} if the cluster or its leftovers exist
    */
   public LocalCluster up(ClusterSpec spec) {
     ClusterLayout layout = layout(spec.name(), spec.parent());
@@ -43,7 +43,7 @@ public final class LocalClusters {
     return new LocalCluster(layout, description, binaries, progress);
   }
 
-  /** A cluster that somebody has made in that folder, whether it runs or not. */
+  /** Finds a cluster in {@code parent}, whether or not it is running. */
   public Optional<LocalCluster> find(String name, Path parent) {
     ClusterLayout layout = layout(name, parent);
     if (!Files.exists(layout.description())) {
@@ -53,7 +53,9 @@ public final class LocalClusters {
     return Optional.of(new LocalCluster(layout, description, binaries(), progress));
   }
 
-  /** Claims the folder: of two who want it at once, one is refused. */
+  /**
+   * Creates the cluster directory atomically, so that only one of two concurrent callers succeeds.
+   */
   static void claim(ClusterLayout layout) {
     try {
       Files.createDirectories(layout.folder().getParent());
@@ -61,8 +63,9 @@ public final class LocalClusters {
     } catch (FileAlreadyExistsException e) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          layout.folder() + " is there already and holds no whole cluster",
-          "If nobody is starting one there at this moment, delete the folder and try again.",
+          layout.folder() + " already exists but does not contain a complete cluster",
+          "If no other process is starting a cluster there, delete the directory and "
+              + "try again.",
           e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -77,10 +80,11 @@ public final class LocalClusters {
     if (Preconditions.isRoot()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "this machine cannot run nodes; it lacks\n  - " + String.join("\n  - ", missing),
-          "Install what is missing, or ask for a control plane alone: --nodes 0");
+          "this host cannot run nodes; missing prerequisites:\n  - "
+              + String.join("\n  - ", missing),
+          "Install the missing prerequisites, or start only a control plane with " + "--nodes 0.");
     }
-    progress.say("NO NODES, NO PODS: only the control plane is started. Missing for more:");
+    progress.say("NO NODES, NO PODS: starting only the control plane. Nodes require:");
     missing.forEach(what -> progress.say("  - " + what));
     return 0;
   }
@@ -90,13 +94,16 @@ public final class LocalClusters {
     if (cluster.isRunning()) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "cluster " + cluster.name() + " is up already; its kubeconfig is " + cluster.kubeconfig(),
-          "Use it, take it down with " + down + ", or choose another name with --name.");
+          "cluster "
+              + cluster.name()
+              + " is already running; its kubeconfig is "
+              + cluster.kubeconfig(),
+          "Use that cluster, stop it with " + down + ", or choose another name with --name.");
     }
     throw new WeirException(
         ErrorCode.ALREADY_EXISTS,
-        "cluster " + cluster.name() + " was started before and does not run whole any more",
-        "Look into " + cluster.folder() + " if you want to know why, then: " + down);
+        "cluster " + cluster.name() + " already exists, but some of its processes are not running",
+        "See the logs in " + cluster.folder() + " for the cause, then run: " + down);
   }
 
   private ClusterBinaries binaries() {

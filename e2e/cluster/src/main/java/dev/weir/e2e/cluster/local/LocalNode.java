@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One node of a cluster: containerd, kubelet and kube-proxy under one first process.
+ * A cluster node: containerd, kubelet and kube-proxy under one init process.
  *
- * @param layout of the cluster
- * @param name of the node
+ * @param layout the cluster's paths and names
+ * @param name the node name
  */
 record LocalNode(ClusterLayout layout, String name) {
 
-  /** Writes the node's files and makes its cgroup; the certificates are there. */
+  /** Writes the node's files and creates its cgroup. The certificates must already exist. */
   void prepare(NodeTools tools, ImageTemplate images) {
     Path folder = folder();
     try {
@@ -34,7 +34,7 @@ record LocalNode(ClusterLayout layout, String name) {
           NodeFiles.cni(ClusterLayout.podRangeOf(name)));
       Files.writeString(folder.resolve("kubelet.yaml"), NodeFiles.kubelet(layout, name));
       Files.writeString(folder.resolve("kube-proxy.yaml"), NodeFiles.proxy(layout, name));
-      // Pods with the node's own DNS policy have no name server at all.
+      // Pods that inherit the node's DNS configuration get no name server.
       Files.writeString(folder.resolve("resolv.conf"), "");
       Scripts.unpack("node.sh", folder);
     } catch (IOException e) {
@@ -44,7 +44,7 @@ record LocalNode(ClusterLayout layout, String name) {
     Cgroups.create(layout.cgroupOf(name));
   }
 
-  /** Switches it on. */
+  /** Starts the node. */
   void start(NodeTools tools, Path kubernetes) {
     Command isolated =
         Network.inside(layout.namespaceOf(name))
@@ -60,15 +60,15 @@ record LocalNode(ClusterLayout layout, String name) {
     return layout.processes().find(name).filter(ProcessRecord::isRunning).isPresent();
   }
 
-  /** Kills its first process, and with it every other, at once. */
+  /** Kills the node's init process, which immediately terminates all its other processes. */
   void powerCut() {
     ProcessHandle first = firstProcess().orElseThrow(this::isOff);
     first.destroyForcibly();
-    // What waits for the first process ends with it.
+    // The parent process that waits for init exits with it.
     layout.processes().find(name).ifPresent(layout.processes()::stop);
   }
 
-  /** Runs a program of the node's tools inside of it. */
+  /** Returns a command that runs one of the node tools in the node's namespaces. */
   Command inside(NodeTools tools, String... words) {
     long first = firstProcess().orElseThrow(this::isOff).pid();
     return tools.offerTo(
@@ -90,7 +90,7 @@ record LocalNode(ClusterLayout layout, String name) {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
         name + " of cluster " + layout.name() + " is not running",
-        "Start it again, or look into " + layout.processes().log(name));
+        "Start the node again, or see its log: " + layout.processes().log(name));
   }
 
   private Path folder() {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Disks for claims: folders on each node, made beforehand, of a storage class that is the default
- * one. A claim is bound to a disk of the node that its pod is placed on, and the pod stays there,
- * as with the disks of real machines. A disk is used once.
+ * Pre-provisioned local PersistentVolumes in the default storage class, backed by directories on
+ * each node. A claim binds to a volume on the node where its pod is scheduled, which pins the pod
+ * to that node, as with physical disks. Volumes are not reused.
  */
 record LocalVolumes(ClusterLayout layout, KubernetesClient client) {
   private static final String STORAGE_CLASS = "local-disks";
@@ -47,9 +47,12 @@ record LocalVolumes(ClusterLayout layout, KubernetesClient client) {
         .build();
   }
 
-  /** Anybody may write: there is one pod at a time on a disk, with a user of its own. */
+  /**
+   * Creates a world-writable volume directory: a volume is used by one pod at a time, and each pod
+   * has its own user.
+   */
   private void makeFolder(String node, String disk) {
-    // What the node has as /var/lib.
+    // The host directory that the node mounts as /var/lib.
     Path folder =
         layout
             .nodeFolder(node)

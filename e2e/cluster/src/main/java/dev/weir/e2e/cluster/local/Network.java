@@ -8,15 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The network of one cluster: a namespace for the control plane with a bridge in it, and for each
- * node a namespace with one end of a cable whose other end is in the bridge. Nothing of it is in
- * the host's own network.
+ * The network of a cluster: a control plane namespace with a bridge, and one namespace per node,
+ * connected to the bridge by a veth pair. The host's own network is not modified.
  */
 record Network(ClusterLayout layout) {
   private static final Path NAMESPACES = Path.of("/run/netns");
   private static final String BRIDGE = "br0";
 
-  /** Starts a program inside of a namespace, in the host's mounts. */
+  /**
+   * Returns a command prefix that runs a process in a network namespace, with the host's mounts.
+   */
   static Command inside(String namespace) {
     return Command.of("nsenter", "--net=" + NAMESPACES.resolve(namespace));
   }
@@ -25,7 +26,7 @@ record Network(ClusterLayout layout) {
     return NAMESPACES.resolve(namespace);
   }
 
-  /** Refuses names that are taken, before anything is made. */
+  /** Fails if a namespace name is already in use. Called before anything is created. */
   void checkFree(List<String> nodes) {
     check(layout.controlPlaneNamespace());
     nodes.forEach(node -> check(layout.namespaceOf(node)));
@@ -56,7 +57,7 @@ record Network(ClusterLayout layout) {
     }
   }
 
-  /** Takes away what there is of it; what is not there is passed over. */
+  /** Deletes the namespaces, skipping those that do not exist. */
   void delete(List<String> nodes) {
     nodes.forEach(node -> delete(layout.namespaceOf(node)));
     delete(layout.controlPlaneNamespace());
@@ -82,26 +83,27 @@ record Network(ClusterLayout layout) {
   private static void forwardPackets(String namespace) {
     inside(namespace)
         .and("sysctl", "-qw", "net.ipv4.ip_forward=1", "net.ipv4.conf.all.route_localnet=1")
-        .run("let " + namespace + " pass packets on");
+        .run("enable IP forwarding in " + namespace);
   }
 
   private static void check(String namespace) {
     if (Files.exists(file(namespace))) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "the network namespace " + namespace + " belongs to another cluster of that name",
-          "Choose another name with --name, or take that one down where it was started (--dir).");
+          "network namespace " + namespace + " is in use by another cluster with the same name",
+          "Choose another name with --name, or stop the other cluster, using --dir to "
+              + "locate it.");
     }
   }
 
   private static void add(String namespace) {
-    Command.of("ip", "netns", "add", namespace).run("make the network namespace " + namespace);
+    Command.of("ip", "netns", "add", namespace).run("create network namespace " + namespace);
     ip(namespace, "link set lo up");
   }
 
   private static void delete(String namespace) {
     if (Files.exists(file(namespace))) {
-      Command.of("ip", "netns", "delete", namespace).run("delete the network of " + namespace);
+      Command.of("ip", "netns", "delete", namespace).run("delete network namespace " + namespace);
     }
   }
 

@@ -3,18 +3,18 @@ package dev.weir.e2e.cluster.local;
 import dev.weir.e2e.cluster.image.BaseImages;
 import java.nio.file.Path;
 
-/** The configuration files of a node, as text. Pure. */
+/** Renders the configuration files of a node. Has no side effects. */
 final class NodeFiles {
-  /** Where containerd keeps everything, as seen from inside of a node. */
+  /** containerd's root directory as seen from inside a node. */
   static final Path CONTAINERD_ROOT = Path.of("/var/lib/containerd");
 
   private NodeFiles() {}
 
   /**
-   * What containerd reads (version 1.6, as in Debian 12, and later).
+   * Returns the containerd configuration, for version 1.6 (Debian 12) and later.
    *
-   * @param root where it keeps images and containers
-   * @param node folder of the node, for the CNI configuration
+   * @param root the directory for images and containers
+   * @param node the node's directory, which contains the CNI configuration
    */
   static String containerd(Path root, Path node, NodeTools tools) {
     return """
@@ -32,7 +32,7 @@ final class NodeFiles {
         [plugins."io.containerd.grpc.v1.cri"]
           sandbox_image = "%2$s"
           disable_apparmor = true
-          # Lowering the score of a process needs a right that containers of this machine may lack.
+          # Lowering a process's OOM score requires a capability that a containerized host may lack.
           restrict_oom_score_adj = true
 
           [plugins."io.containerd.grpc.v1.cri".containerd]
@@ -53,7 +53,7 @@ final class NodeFiles {
         .formatted(root, BaseImages.PAUSE, tools.runc(), tools.cniPlugins(), node.resolve("cni"));
   }
 
-  /** How a pod gets its address and, where it asks for one, a port of the node. */
+  /** Returns the CNI configuration: pod addresses and host port mappings. */
   static String cni(String podRange) {
     return """
         {
@@ -78,7 +78,7 @@ final class NodeFiles {
         .formatted(podRange);
   }
 
-  /** What the kubelet reads. */
+  /** Returns the kubelet configuration. */
   static String kubelet(ClusterLayout layout, String node) {
     Path folder = layout.nodeFolder(node);
     Path pki = layout.pki();
@@ -107,10 +107,10 @@ final class NodeFiles {
         kubeAPIQPS: 200
         kubeAPIBurst: 400
         registryPullQPS: 0
-        # A lost node is to be noticed within seconds.
+        # Detect a lost node within seconds.
         nodeStatusUpdateFrequency: 2s
         nodeLeaseDurationSeconds: 8
-        # Images cannot be fetched again, and the disk belongs to somebody else.
+        # Images cannot be pulled again, and the disk is shared with the host.
         imageGCHighThresholdPercent: 100
         imageGCLowThresholdPercent: 99
         evictionHard: {memory.available: 100Mi, nodefs.available: 1%%, imagefs.available: 1%%}
@@ -124,7 +124,7 @@ final class NodeFiles {
             layout.cgroupOf(node));
   }
 
-  /** What kube-proxy reads. */
+  /** Returns the kube-proxy configuration. */
   static String proxy(ClusterLayout layout, String node) {
     return """
         apiVersion: kubeproxy.config.k8s.io/v1alpha1

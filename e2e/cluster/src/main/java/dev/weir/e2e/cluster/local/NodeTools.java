@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The programs of a node that were unpacked instead of installed, and how they are found.
+ * Locates the node executables and libraries, which are unpacked rather than installed.
  *
- * @param root folder into which Debian's packages were unpacked
+ * @param root the directory into which the Debian packages were unpacked
  */
 record NodeTools(Path root) {
   Path runc() {
@@ -23,7 +23,9 @@ record NodeTools(Path root) {
     return root.resolve("usr/lib/cni");
   }
 
-  /** Lets a command, and what it starts, find these programs before the machine's own. */
+  /**
+   * Sets the environment of a command so that it and its children prefer these tools to the host's.
+   */
   Command offerTo(Command command, List<Path> moreFolders) {
     String folders =
         Stream.concat(
@@ -34,7 +36,7 @@ record NodeTools(Path root) {
     return command
         .with("PATH", folders + ":" + System.getenv("PATH"))
         .with("LD_LIBRARY_PATH", libraries())
-        // Where iptables has what it matches by; ports of nodes that lead to pods need it.
+        // The iptables match extensions, which host ports of pods require.
         .with("XTABLES_LIBDIR", extensions());
   }
 
@@ -57,7 +59,7 @@ record NodeTools(Path root) {
         .flatMap(NodeTools::ofThisArchitecture);
   }
 
-  /** Debian keeps libraries in a folder such as lib/x86_64-linux-gnu. */
+  /** Returns the multiarch library directories, such as lib/x86_64-linux-gnu. */
   private static Stream<Path> ofThisArchitecture(Path lib) {
     try (Stream<Path> folders = Files.list(lib)) {
       return folders.filter(folder -> folder.toString().endsWith("-linux-gnu")).toList().stream();

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a cluster needs of this machine. */
+/** Checks the host prerequisites of a test cluster. */
 public final class Preconditions {
   private static final List<String> PROGRAMS =
       List.of("apt-get", "dpkg-deb", "ip", "nsenter", "setsid", "sysctl", "unshare");
@@ -23,7 +23,7 @@ public final class Preconditions {
 
   private Preconditions() {}
 
-  /** What is missing for nodes with real pods, each a sentence; empty when nothing is. */
+  /** Describes each missing prerequisite for running nodes with real pods. Empty if all are met. */
   public static List<String> missingForNodes() {
     List<String> missing = new ArrayList<>(missingForControlPlane());
     if (!isRoot()) {
@@ -31,27 +31,28 @@ public final class Preconditions {
     }
     PROGRAMS.stream()
         .filter(program -> !Command.exists(program))
-        .map(program -> "the program " + program + " (Debian: iproute2, util-linux, procps)")
+        .map(program -> "the command " + program + " (Debian: iproute2, util-linux, procps)")
         .forEach(missing::add);
     Path cache = BuildCache.ofUser().folder();
     if (ClusterSpec.isHiddenInNodes(cache)) {
-      missing.add("a cache that nodes can see instead of " + cache + ": set XDG_CACHE_HOME");
+      missing.add(
+          "a cache directory that is visible to nodes, unlike " + cache + ": set XDG_CACHE_HOME");
     }
     return missing;
   }
 
-  /** What is missing for a control plane alone. */
+  /** Describes each missing prerequisite for a control-plane-only cluster. */
   public static List<String> missingForControlPlane() {
     if (!System.getProperty("os.name").equals("Linux")) {
-      return List.of("Linux: the cluster runs on no other system");
+      return List.of("Linux: the cluster does not run on other operating systems");
     }
     return missingForPrograms("kubernetes");
   }
 
   /**
-   * What is missing for programs that are built with Go.
+   * Describes each missing prerequisite for executables that are built with Go.
    *
-   * @param programs their names in the cache: {@code helm}, {@code flux}
+   * @param programs their cache entry names, such as {@code helm} or {@code flux}
    */
   public static List<String> missingForPrograms(String... programs) {
     return Arrays.stream(programs)
@@ -60,7 +61,10 @@ public final class Preconditions {
         .toList();
   }
 
-  /** What is missing for kubectl and Helm, which are fetched where there are ready ones. */
+  /**
+   * Describes each missing prerequisite for kubectl and Helm, which are downloaded if prebuilt
+   * executables exist.
+   */
   public static List<String> missingForClients() {
     if (!ClusterBinaries.hasReadyClients()) {
       return missingForPrograms("kubectl", "helm");
@@ -71,8 +75,8 @@ public final class Preconditions {
   }
 
   /**
-   * What a cluster with Weir on its nodes needs that was never built here. To build all of it takes
-   * a quarter of an hour.
+   * Returns the executables needed to run Weir on nodes that are not in the cache yet. Building all
+   * of them takes about 15 minutes.
    */
   public static List<String> notBuiltForWeir() {
     return PARTS_OF_WEIR.stream().filter(program -> !isBuilt(program)).toList();

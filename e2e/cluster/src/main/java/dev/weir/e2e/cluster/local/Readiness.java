@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waiting for the parts of a cluster. A part that has ended will not become ready: that is told at
- * once, with the end of its log.
+ * Waits for cluster components to become ready. Fails immediately, with the tail of the log, if a
+ * component's process has exited.
  *
- * @param layout of the cluster
- * @param client that fails fast
+ * @param layout the cluster's paths and names
+ * @param client a client that fails fast
  */
 record Readiness(ClusterLayout layout, KubernetesClient client) {
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -33,7 +33,7 @@ record Readiness(ClusterLayout layout, KubernetesClient client) {
     await("the API server", () -> "ok".equals(client.raw("/readyz")));
   }
 
-  /** Until then no pod can be created. */
+  /** Waits for the default ServiceAccount, without which pods cannot be created. */
   void awaitServiceAccount() {
     await(
         "the default service account",
@@ -41,9 +41,9 @@ record Readiness(ClusterLayout layout, KubernetesClient client) {
   }
 
   /**
-   * Waits for a node that reports to be ready.
+   * Waits until a node reports that it is ready.
    *
-   * @param since older reports do not count: they are from before a power cut
+   * @param since earlier heartbeats are ignored, because they predate a power failure
    */
   void awaitNode(String name, Instant since) {
     await(
@@ -55,14 +55,17 @@ record Readiness(ClusterLayout layout, KubernetesClient client) {
   }
 
   private static boolean hasReported(Node node, Instant since) {
-    // Kubernetes writes whole seconds.
+    // Kubernetes timestamps have a resolution of one second.
     Instant second = since.truncatedTo(ChronoUnit.SECONDS);
     return node.getStatus().getConditions().stream()
         .filter(condition -> condition.getType().equals("Ready"))
         .anyMatch(ready -> !Instant.parse(ready.getLastHeartbeatTime()).isBefore(second));
   }
 
-  /** Waits until each node reaches the DNS by its service, which it learns a little later. */
+  /**
+   * Waits until every node reaches DNS through its Service, which lags slightly behind the
+   * Deployment's readiness.
+   */
   void awaitDns(List<String> nodes) {
     await(
         "the cluster's DNS",
@@ -70,7 +73,7 @@ record Readiness(ClusterLayout layout, KubernetesClient client) {
     nodes.forEach(node -> await("DNS on " + node, () -> reachesDns(node)));
   }
 
-  /** A node that comes back may know an address where nobody answers any more. */
+  /** Probes DNS with a timeout, because a restarted node may still route to a dead endpoint. */
   private boolean reachesDns(String node) {
     return Network.inside(layout.namespaceOf(node))
         .and("timeout", DNS_PATIENCE)
@@ -109,7 +112,7 @@ record Readiness(ClusterLayout layout, KubernetesClient client) {
     if (!process.isRunning()) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          process.name() + " has ended:\n  " + String.join("\n  ", lastLines(process)));
+          process.name() + " exited:\n  " + String.join("\n  ", lastLines(process)));
     }
   }
 
@@ -119,7 +122,7 @@ record Readiness(ClusterLayout layout, KubernetesClient client) {
       List<String> lines = Files.readAllLines(log, StandardCharsets.UTF_8);
       return lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
     } catch (IOException e) {
-      return List.of("(its log " + log + " cannot be read: " + e.getMessage() + ")");
+      return List.of("(cannot read its log " + log + ": " + e.getMessage() + ")");
     }
   }
 }

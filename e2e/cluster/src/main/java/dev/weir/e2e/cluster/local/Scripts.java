@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files that are packed with this package. */
+/** Reads the scripts and manifests bundled as resources of this package. */
 final class Scripts {
   private Scripts() {}
 
@@ -22,7 +22,7 @@ final class Scripts {
     }
   }
 
-  /** Writes a script where bash can read it. */
+  /** Extracts a script to a directory so that bash can run it. */
   static Path unpack(String name, Path folder) {
     try {
       return Files.writeString(folder.resolve(name), read(name));

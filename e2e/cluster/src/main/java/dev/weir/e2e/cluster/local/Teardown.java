@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Takes away everything that a cluster consists of, whole or not: processes, network namespaces,
- * cgroups, mounts, files. Can be repeated.
+ * Removes the processes, network namespaces, cgroups, mounts and files of a cluster, even a
+ * partially created one. Idempotent.
  *
- * @param layout of the cluster
- * @param nodes that were to be made
+ * @param layout the cluster's paths and names
+ * @param nodes the planned nodes, whether or not they were created
  */
 record Teardown(ClusterLayout layout, List<String> nodes) {
   private static final int MOUNT_POINT = 4;
@@ -23,7 +23,7 @@ record Teardown(ClusterLayout layout, List<String> nodes) {
   void run() {
     ProcessLedger processes = layout.processes();
     List<ProcessRecord> running = processes.list();
-    // All first, so that none has the time to complain about the others.
+    // Kill all processes before waiting for any, so that none logs errors about the others.
     running.forEach(ProcessRecord::kill);
     running.forEach(processes::stop);
     if (!nodes.isEmpty()) {
@@ -36,7 +36,7 @@ record Teardown(ClusterLayout layout, List<String> nodes) {
         .run("delete " + layout.folder());
   }
 
-  /** The host's mounts in a folder, the deepest first. */
+  /** Returns the host's mounts under a directory, deepest first. */
   private static List<String> mountsBelow(Path folder) {
     try (Stream<String> mounts = Files.lines(Path.of("/proc/self/mountinfo"))) {
       return mounts

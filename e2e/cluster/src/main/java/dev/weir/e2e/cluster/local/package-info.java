@@ -1,4 +1,4 @@
-/** The cluster that is made of processes, namespaces and files of this very machine. */
+/** A test cluster built from processes, namespaces and files on the local host. */
 @NullMarked
 package dev.weir.e2e.cluster.local;
 

@@ -31,21 +31,20 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Signs every certificate of one cluster. P-256 keys, valid for a year. Thread-safe. */
+/** The CA of a test cluster. Uses P-256 keys; certificates are valid for one year. Thread-safe. */
 public final class CertificateAuthority {
   private static final Duration VALIDITY = Duration.ofDays(365);
-  // The clock of a container may be a little behind.
+  // Allows for clock skew in containers.
   private static final Duration LEEWAY = Duration.ofMinutes(5);
 
-  // The JDK's own keys do not say which curve they are on when they are written; clients of
-  // Kubernetes in Java want to read that.
+  // The JDK's encoded EC keys omit the curve name, which Java Kubernetes clients require.
   private static final Provider KEYS = new BouncyCastleProvider();
 
   private final Credential self;
   private final X500Name issuer;
   private final SecureRandom random = new SecureRandom();
 
-  /** Makes a new authority with a new key. */
+  /** Creates a CA with a new key. */
   public CertificateAuthority(String commonName) {
     try {
       issuer = new X500Name("CN=" + commonName);
@@ -56,28 +55,28 @@ public final class CertificateAuthority {
           Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.digitalSignature));
       self = new Credential(sign(builder, keys.getPrivate()), keys.getPrivate());
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-      throw new IllegalStateException("this JVM cannot make EC certificates", e);
+      throw new IllegalStateException("this JVM cannot create EC certificates", e);
     }
   }
 
-  /** The authority's own certificate and key. */
+  /** Returns the CA's own certificate and key. */
   public Credential self() {
     return self;
   }
 
-  /** A client's certificate: Kubernetes reads the name from CN and the groups from O. */
+  /** Issues a client certificate. Kubernetes reads the user name from CN and the groups from O. */
   public Credential client(String subject) {
     return issue(subject, new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth), new GeneralName[0]);
   }
 
-  /** A server's certificate for these names and addresses. */
+  /** Issues a server certificate for the given DNS names and IP addresses. */
   public Credential server(
       String subject, Collection<String> dnsNames, Collection<String> addresses) {
     return issue(
         subject, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth), names(dnsNames, addresses));
   }
 
-  /** A certificate for one that serves at an address and calls its like. */
+  /** Issues a certificate for both server and client authentication. */
   public Credential peer(String subject, String address) {
     return issue(
         subject,
@@ -104,7 +103,7 @@ public final class CertificateAuthority {
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JVM cannot make EC keys", e);
+      throw new IllegalStateException("this JVM cannot generate EC keys", e);
     }
   }
 

@@ -5,15 +5,15 @@ import java.security.KeyPair;
 import java.util.List;
 
 /**
- * The certificates and kubeconfig files of one cluster, in one folder: who there is, and by which
- * names Kubernetes' built-in roles know them.
+ * Writes the certificates and kubeconfig files of a cluster to a directory. Subjects match the
+ * names that Kubernetes' built-in roles expect.
  */
 public final class ClusterPki {
   private final Path folder;
   private final String cluster;
   private final CertificateAuthority authority;
 
-  /** Makes a new authority; nothing is written yet. */
+  /** Creates a new CA without writing any files. */
   public ClusterPki(Path folder, String cluster) {
     this.folder = folder;
     this.cluster = cluster;
@@ -21,10 +21,10 @@ public final class ClusterPki {
   }
 
   /**
-   * Writes what the control plane needs.
+   * Writes the control plane's certificates, keys and kubeconfig files.
    *
-   * @param server address by which the control plane's own clients reach the API server
-   * @param addresses under which the API server is reached
+   * @param server the API server URL for control plane components
+   * @param addresses the IP addresses in the API server's certificate
    */
   public void writeControlPlane(String server, List<String> addresses) {
     authority.self().write(folder, "ca");
@@ -49,13 +49,13 @@ public final class ClusterPki {
     writeKubeconfig("proxy", server, "CN=system:kube-proxy");
   }
 
-  /** Writes what one node needs: {@code NODE.kubeconfig}, {@code NODE.crt}, {@code NODE.key}. */
+  /** Writes a node's {@code NODE.kubeconfig}, {@code NODE.crt} and {@code NODE.key}. */
   public void writeNode(String node, String address, String server) {
     authority.server("CN=" + node, List.of(node), List.of(address)).write(folder, node);
     writeKubeconfig(node, server, "O=system:nodes,CN=system:node:" + node);
   }
 
-  /** The administrator's kubeconfig, for use from the host. */
+  /** Returns the administrator's kubeconfig, for use from the host. */
   public Kubeconfig administrator(String server) {
     return kubeconfig(server, "O=system:masters,CN=admin");
   }

@@ -12,22 +12,20 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 /**
  * A certificate and its private key.
  *
- * @param certificate signed by the cluster's authority, or by itself when it is the authority
- * @param key never printed
+ * @param certificate signed by the cluster's CA; self-signed for the CA itself
+ * @param key the private key; omitted from {@code toString}
  */
 public record Credential(X509Certificate certificate, PrivateKey key) {
 
-  /** The certificate in PEM. */
   public byte[] certificatePem() {
     return pem(certificate);
   }
 
-  /** The key in PEM. */
   public byte[] keyPem() {
     return pem(key);
   }
 
-  /** Writes {@code NAME.crt} and, for its owner alone, {@code NAME.key}. */
+  /** Writes {@code NAME.crt} and {@code NAME.key}, readable only by their owner. */
   public void write(Path folder, String name) {
     SecretFile.write(folder.resolve(name + ".crt"), certificatePem());
     SecretFile.write(folder.resolve(name + ".key"), keyPem());

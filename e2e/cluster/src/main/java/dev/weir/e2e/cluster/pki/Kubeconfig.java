@@ -5,17 +5,17 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 
 /**
- * What a client needs to reach a cluster's API server, in the format that kubectl reads.
+ * A kubeconfig file for a cluster's API server.
  *
- * @param cluster name of the cluster and of the context
- * @param server address, {@code https://HOST:PORT}
- * @param authority certificate by which the server is known
+ * @param cluster the name of the cluster and the context
+ * @param server the API server URL, {@code https://HOST:PORT}
+ * @param authority the CA certificate that verifies the server
  * @param user the client's certificate and key
  */
 public record Kubeconfig(
     String cluster, String server, X509Certificate authority, Credential user) {
 
-  /** The file's content. It holds a private key. */
+  /** Returns the file content, which includes a private key. */
   public byte[] yaml() {
     return """
         apiVersion: v1

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A file that only its owner may read, from the moment in which it exists. */
+/** Writes files that are readable only by their owner from the time they are created. */
 public final class SecretFile {
   private SecretFile() {}
 
-  /** Writes it anew with mode 0600. */
+  /** Creates or replaces the file with mode 0600. */
   public static void write(Path file, byte[] content) {
     try {
       Files.createDirectories(file.getParent());

@@ -1,4 +1,4 @@
-/** The cluster's certificate authority, the certificates that it signs, and kubeconfig files. */
+/** The test cluster's CA, certificates and kubeconfig files. */
 @NullMarked
 package dev.weir.e2e.cluster.pki;
 

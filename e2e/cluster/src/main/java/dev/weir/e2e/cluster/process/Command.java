@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program of this machine and its arguments. Immutable; a failed run is a {@link WeirException}
- * that carries the last lines of its output.
+ * An external command and its arguments. Immutable. A failed run throws a {@link WeirException}
+ * that includes the last lines of the output.
  */
 public final class Command {
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -40,17 +40,17 @@ public final class Command {
     this.limit = limit;
   }
 
-  /** A command that may run for five minutes, in this process's folder. */
+  /** Creates a command with a five-minute timeout that runs in the current directory. */
   public static Command of(String... words) {
     return of(Arrays.asList(words));
   }
 
-  /** A command that may run for five minutes, in this process's folder. */
+  /** Creates a command with a five-minute timeout that runs in the current directory. */
   public static Command of(List<String> words) {
     return new Command(words, Map.of(), null, LIMIT);
   }
 
-  /** Whether a program of that name is on the PATH. */
+  /** Returns whether an executable with this name is on the PATH. */
   public static boolean exists(String program) {
     String path = System.getenv("PATH");
     return path != null
@@ -59,40 +59,40 @@ public final class Command {
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
   }
 
-  /** The same, with more words at the end. */
+  /** Returns a copy with additional arguments. */
   public Command and(String... more) {
     List<String> all = new ArrayList<>(words);
     all.addAll(Arrays.asList(more));
     return new Command(all, environment, folder, limit);
   }
 
-  /** The same, with one more variable in its environment. */
+  /** Returns a copy with an additional environment variable. */
   public Command with(String variable, String value) {
     Map<String, String> all = new LinkedHashMap<>(environment);
     all.put(variable, value);
     return new Command(words, all, folder, limit);
   }
 
-  /** The same, in another folder. */
+  /** Returns a copy with a different working directory. */
   public Command in(Path otherFolder) {
     return new Command(words, environment, otherFolder, limit);
   }
 
-  /** The same, killed after that time. */
+  /** Returns a copy with a different timeout, after which the process is killed. */
   public Command within(Duration otherLimit) {
     return new Command(words, environment, folder, otherLimit);
   }
 
-  /** The words, as they are started. */
+  /** Returns the executable followed by its arguments. */
   public List<String> words() {
     return words;
   }
 
   /**
-   * Runs it to its end.
+   * Runs the command to completion.
    *
-   * @param purpose completes "could not …" in the error
-   * @return what it printed, both streams together
+   * @param purpose completes "could not …" in the error message
+   * @return the combined standard output and standard error
    */
   public String run(String purpose) {
     StringBuilder printed = new StringBuilder();
@@ -100,12 +100,14 @@ public final class Command {
     return printed.toString();
   }
 
-  /** Runs it to its end and says whether it returned 0. */
+  /** Runs the command to completion and returns whether it exited with 0. */
   public boolean succeeds() {
     return execute("run " + words.getFirst(), null, line -> {}) == 0;
   }
 
-  /** Runs it to its end and passes on each line as it comes, from another thread. */
+  /**
+   * Runs the command to completion, passing each output line to {@code onLine} on another thread.
+   */
   public void follow(String purpose, Consumer<String> onLine) {
     ArrayDeque<String> last = new ArrayDeque<>();
     int exit =
@@ -122,7 +124,7 @@ public final class Command {
     check(purpose, exit, last);
   }
 
-  /** Runs it to its end and writes what it prints, but not its errors, into a file. */
+  /** Runs the command to completion and writes its standard output to a file. */
   public void writeTo(Path file, String purpose) {
     ArrayDeque<String> errors = new ArrayDeque<>();
     check(purpose, execute(purpose, file, errors::addLast), errors);
@@ -132,13 +134,13 @@ public final class Command {
     if (exit != 0) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "could not %s: %s ended with %d%n  %s"
+          "could not %s: %s exited with code %d%n  %s"
               .formatted(purpose, String.join(" ", words), exit, String.join("\n  ", last)),
-          "Run that command by hand to see more.");
+          "Run the command manually to see its full output.");
     }
   }
 
-  /** Starts it in a session of its own, so that it outlives this process and its terminal. */
+  /** Starts the command in a new session, so that it outlives this process and its terminal. */
   public Process startDetached(Path log) {
     List<String> detached = new ArrayList<>(List.of("setsid"));
     detached.addAll(words);
@@ -173,9 +175,9 @@ public final class Command {
         process.destroyForcibly();
         throw new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
-            "could not %s: %s still ran after %d s and was stopped"
+            "could not %s: %s timed out after %d s and was killed"
                 .formatted(purpose, String.join(" ", words), limit.toSeconds()),
-            "Run that command by hand to see what it waits for.");
+            "Run the command manually to see where it hangs.");
       }
       reader.join();
       return process.exitValue();
@@ -210,7 +212,7 @@ public final class Command {
     return new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
         "could not %s: %s".formatted(purpose, cause.getMessage()),
-        "Install " + words.getFirst() + " or put its folder on the PATH.",
+        "Install " + words.getFirst() + " or add its directory to the PATH.",
         cause);
   }
 }

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The processes of one cluster: one file for each that was started. Another JVM can read it. */
+/** Tracks the processes of a cluster in one file per process, so that other JVMs can find them. */
 public final class ProcessLedger {
   private final Path folder;
   private final Path logs;
 
   /**
-   * @param folder of the records
-   * @param logs where a process called {@code name} writes {@code name.log}
+   * @param folder the directory for the process records
+   * @param logs the directory in which process {@code name} writes {@code name.log}
    */
   public ProcessLedger(Path folder, Path logs) {
     this.folder = folder;
     this.logs = logs;
   }
 
-  /** Starts a process that stays, and records it. */
+  /** Starts a detached process and records it. */
   public ProcessRecord start(String name, Command command) {
     try {
       Files.createDirectories(folder);
@@ -36,12 +36,12 @@ public final class ProcessLedger {
     }
   }
 
-  /** The log of a process. */
+  /** Returns the log file of a process. */
   public Path log(String name) {
     return logs.resolve(name + ".log");
   }
 
-  /** What was started under that name and not forgotten, whether it runs or not. */
+  /** Finds the record of a process, whether or not it is still running. */
   public Optional<ProcessRecord> find(String name) {
     try {
       return Optional.of(ProcessRecord.parse(name, Files.readString(folder.resolve(name))));
@@ -52,7 +52,7 @@ public final class ProcessLedger {
     }
   }
 
-  /** Every process that was started and not forgotten, by name. */
+  /** Returns all process records, sorted by name. */
   public List<ProcessRecord> list() {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -64,10 +64,10 @@ public final class ProcessLedger {
     }
   }
 
-  /** Kills one, waits until it is gone, and forgets it. */
+  /** Kills a process, waits for it to exit, and deletes its record. */
   public void stop(ProcessRecord record) {
     record.kill();
-    Waiting.until("the end of " + record.name(), () -> !record.isRunning());
+    Waiting.until(record.name() + " to exit", () -> !record.isRunning());
     try {
       Files.deleteIfExists(folder.resolve(record.name()));
     } catch (IOException e) {

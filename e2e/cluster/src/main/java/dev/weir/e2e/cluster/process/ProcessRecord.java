@@ -6,13 +6,12 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * A process that was started here: its id and the moment of its start. Linux uses ids again, so an
- * id alone could be somebody else's process; the two together are one process until the machine is
- * started again.
+ * Identifies a started process by PID and start time. Linux reuses PIDs, but the pair is unique
+ * until the host reboots.
  *
- * @param name what it runs, unique in its cluster
- * @param pid process id in the host's PID namespace
- * @param startTicks clock ticks between the machine's start and the process's, as the kernel counts
+ * @param name the process name, unique within its cluster
+ * @param pid the process ID in the host's PID namespace
+ * @param startTicks the start time in clock ticks since boot, as reported by the kernel
  */
 public record ProcessRecord(String name, long pid, long startTicks) {
   private static final int STATE = 0;
@@ -32,13 +31,13 @@ public record ProcessRecord(String name, long pid, long startTicks) {
     return pid + " " + startTicks;
   }
 
-  /** Whether this very process runs; one that has ended and waits for its parent does not. */
+  /** Returns whether this process is running. A zombie does not count. */
   public boolean isRunning() {
     OptionalLong ticks = startTicksOf(pid);
     return ticks.isPresent() && ticks.getAsLong() == startTicks;
   }
 
-  /** Kills it, when it is still the same process. */
+  /** Kills the process, unless it has exited and its PID was reused. */
   public void kill() {
     if (isRunning()) {
       ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
@@ -48,7 +47,7 @@ public record ProcessRecord(String name, long pid, long startTicks) {
   private static OptionalLong startTicksOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-      // The second field is the program's name in parentheses and may hold blanks.
+      // The second field is the command name in parentheses and may contain spaces.
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return fields[STATE].equals("Z")
           ? OptionalLong.empty()

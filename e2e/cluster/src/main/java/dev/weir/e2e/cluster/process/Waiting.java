@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for a condition by asking again and again. */
+/** Waits for a condition by polling. */
 public final class Waiting {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -20,8 +20,8 @@ public final class Waiting {
   /**
    * Waits until the condition holds.
    *
-   * @param what completes "waited … for" in the error
-   * @throws WeirException {@code DEADLINE_EXCEEDED} when it does not hold in time
+   * @param what completes "timed out … waiting for" in the error message
+   * @throws WeirException {@code DEADLINE_EXCEEDED} on timeout
    */
   public static void until(String what, Duration limit, BooleanSupplier condition) {
     long end = System.nanoTime() + limit.toNanos();
@@ -29,8 +29,8 @@ public final class Waiting {
       if (System.nanoTime() > end) {
         throw new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
-            "waited %d s in vain for %s".formatted(limit.toSeconds(), what),
-            "Look into the logs of the cluster; a very busy machine may only need another try.");
+            "timed out after %d s waiting for %s".formatted(limit.toSeconds(), what),
+            "Check the cluster's logs. On a very busy host, trying again may be enough.");
       }
       pause();
     }

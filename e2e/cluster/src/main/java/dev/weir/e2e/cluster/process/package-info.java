@@ -1,4 +1,7 @@
-/** Commands that end, processes that stay, and the record by which only our own are stopped. */
+/**
+ * Runs external commands and tracks background processes, so that only a cluster's own processes
+ * are ever killed.
+ */
 @NullMarked
 package dev.weir.e2e.cluster.process;
 
