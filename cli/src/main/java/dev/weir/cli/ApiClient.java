@@ -24,11 +24,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The REST API as the command line uses it. HttpURLConnection, because it starts in a tenth of the
- * time of the newer client, and the command line lives for one or two calls.
+ * The CLI's REST client. Uses HttpURLConnection, which starts ten times faster than {@code
+ * java.net.http.HttpClient}; a CLI process makes only one or two calls.
  */
 final class ApiClient {
-  /** Keeps numbers as the server wrote them. */
+  /** Preserves the precision and scale of numbers in responses. */
   static final ObjectMapper JSON =
       JsonMapper.builder()
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -42,13 +42,13 @@ final class ApiClient {
   private final String token;
   private final String whenUnreachable;
 
-  /** A client for the process on this machine. */
+  /** Creates a client for the local server. */
   ApiClient(String baseUrl, String token) {
-    this(baseUrl, token, "Start it with ./weir up, or see ./weir doctor.");
+    this(baseUrl, token, "Start Weir with ./weir up, or run ./weir doctor.");
   }
 
   /**
-   * @param whenUnreachable what the user can do when nobody answers
+   * @param whenUnreachable the hint to show when the server is unreachable
    */
   ApiClient(String baseUrl, String token, String whenUnreachable) {
     this.baseUrl = baseUrl;
@@ -72,7 +72,7 @@ final class ApiClient {
     return json(sending("PUT", path, contentType, body));
   }
 
-  /** Sends a file as it is, without holding it in memory. */
+  /** Streams a file as the request body. */
   JsonNode postFile(String path, Path file) {
     try {
       HttpURLConnection connection = connect("POST", path, null);
@@ -88,14 +88,14 @@ final class ApiClient {
     }
   }
 
-  /** Sends files as one tar archive, without holding them in memory. */
+  /** Streams files as a single tar archive. */
   JsonNode postTar(String path, List<Path> files) {
     try {
       HttpURLConnection connection = connect("POST", path, null);
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/x-tar");
       connection.setChunkedStreamingMode(CHUNK_BYTES);
-      // Not closed after a failure, which would end the request as if it were complete.
+      // Deliberately not closed on failure: closing would end the request as if it were complete.
       TarArchiveOutputStream tar =
           new TarArchiveOutputStream(connection.getOutputStream(), "UTF-8");
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
@@ -114,7 +114,7 @@ final class ApiClient {
     }
   }
 
-  /** Copies the answer to {@code out} as it is. */
+  /** Copies the response body to {@code out} unchanged. */
   void copy(String path, String accept, OutputStream out) {
     HttpURLConnection connection = open("GET", path, accept);
     try (InputStream in = answer(connection)) {
@@ -124,7 +124,7 @@ final class ApiClient {
     }
   }
 
-  /** HTTP status of a call that needs no token, or -1 when nobody answers. */
+  /** Returns the HTTP status of an unauthenticated request, or -1 if the server is unreachable. */
   static int probe(String url) {
     try {
       HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
@@ -138,7 +138,7 @@ final class ApiClient {
     }
   }
 
-  /** The answer as it is sent. The caller closes it. */
+  /** Returns the response body as a stream. The caller closes it. */
   InputStream stream(String path) throws IOException {
     return answer(connect("GET", path, "*/*"));
   }
@@ -153,7 +153,7 @@ final class ApiClient {
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", contentType);
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      // Not in streaming mode, in which the JDK hides the body of a 401.
+      // Avoid streaming mode, in which the JDK hides the body of a 401 response.
       try (OutputStream out = connection.getOutputStream()) {
         out.write(bytes);
       }
@@ -208,12 +208,12 @@ final class ApiClient {
     } catch (IOException | IllegalArgumentException notOurs) {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
-          "The server answered with status " + status + ".",
-          "See the log: ./weir status names it.");
+          "The server responded with HTTP status " + status + ".",
+          "Check the server log. ./weir status prints its path.");
     }
   }
 
-  /** The failure that the {@code error} object of an answer describes. */
+  /** Converts the {@code error} object of a response to an exception. */
   static WeirException failure(JsonNode error) {
     SourcePosition position =
         error.hasNonNull("line")
@@ -233,7 +233,7 @@ final class ApiClient {
   private WeirException unreachable(IOException e) {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
-        "Weir does not answer at "
+        "Cannot reach Weir at "
             + baseUrl
             + (e instanceof ConnectException ? "." : ": " + e.getMessage()),
         whenUnreachable,

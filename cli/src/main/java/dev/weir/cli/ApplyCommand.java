@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "apply",
     description =
-        "Create or change resources from YAML, as kubectl apply does, and wait until they are"
-            + " true.",
+        "Create or update resources from YAML, like kubectl apply, and wait until they "
+            + "are ready.",
     footer = {"", "  ./weir apply -f examples/flights", "  ./weir apply -f dashboard.yaml"})
 final class ApplyCommand implements Callable<Integer> {
   @Mixin Target target;
@@ -25,7 +25,7 @@ final class ApplyCommand implements Callable<Integer> {
       required = true,
       paramLabel = "PATH",
       converter = YamlFiles.Converter.class,
-      description = "A YAML or JSON file, or a folder of them. Can be given several times.")
+      description = "A YAML or JSON file, or a directory of such files. Can be repeated.")
   List<Path> paths;
 
   @Override
@@ -35,7 +35,7 @@ final class ApplyCommand implements Callable<Integer> {
     return ResourceWait.untilSettled(client) ? 0 : 1;
   }
 
-  /** Sends every file under {@code paths}; fails at the first that is refused. */
+  /** Applies every file under {@code paths}, failing at the first file that is rejected. */
   static void sendAll(ApiClient client, List<Path> paths, boolean verbose) throws IOException {
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {

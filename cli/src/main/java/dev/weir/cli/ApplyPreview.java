@@ -25,17 +25,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what applying resources would change, without changing anything. */
+/** Prints the changes that applying resources would make, without applying them. */
 final class ApplyPreview {
   private static final String DASHBOARDS = "/api/v1/dashboards/";
 
   private ApplyPreview() {}
 
   /**
-   * Prints what becomes of every resource of a text.
+   * Prints the planned change for every resource in a document.
    *
-   * @param source name of the file, for messages
-   * @return false when one would be refused
+   * @param source the file name, for messages
+   * @return false if any resource would be rejected
    */
   static boolean tell(ApiClient client, String source, String text) {
     boolean right = true;
@@ -45,14 +45,14 @@ final class ApplyPreview {
     return right;
   }
 
-  /** Prints what becomes of one resource; false when it would be refused. */
+  /** Prints the planned change for one resource. Returns false if it would be rejected. */
   private static boolean tell(ApiClient client, WeirResource<?, ?> wanted) {
     String name = wanted.getKind() + "/" + wanted.getMetadata().getName();
     WeirResource<?, ?> stored = find(client, wanted).orElse(null);
     if (stored == null) {
       System.out.println(name + " is new");
     } else if (stored.getSpec().equals(wanted.getSpec())) {
-      System.out.println(name + " stays as it is");
+      System.out.println(name + " is unchanged");
       return true;
     } else {
       System.out.println(name + " changes");
@@ -67,7 +67,7 @@ final class ApplyPreview {
     try {
       JsonNode unused = client.post(path + "/check", body);
     } catch (WeirException e) {
-      System.out.println("  It would be refused: " + e.getMessage());
+      System.out.println("  It would be rejected: " + e.getMessage());
       return false;
     }
     if (stored instanceof Dashboard old) {
@@ -105,10 +105,12 @@ final class ApplyPreview {
     System.out.println("  Chart " + chart.name() + ": " + difference.indent(4).strip());
   }
 
-  /** A table does not say how many of its columns name a row. */
+  /**
+   * The number of leading columns to try as the row key of a table chart, which declares no key.
+   */
   private static final int TABLE_KEYS = 3;
 
-  /** Columns that can name a row of the chart: what its marks stand for. */
+  /** Returns the columns that can identify a row: the chart's dimensions. */
   private static List<String> keys(Chart chart) {
     if (chart.type() == ChartType.TABLE) {
       return chart.columns().stream().map(ChartColumn::name).limit(TABLE_KEYS).toList();
@@ -160,7 +162,7 @@ final class ApplyPreview {
             .orElse(null);
   }
 
-  /** What is stored under that name, also when somebody made it in the browser. */
+  /** Finds the stored resource with the same name, including one created in the web UI. */
   private static Optional<WeirResource<?, ?>> find(ApiClient client, WeirResource<?, ?> wanted) {
     String path =
         wanted instanceof Dashboard || wanted instanceof Notebook

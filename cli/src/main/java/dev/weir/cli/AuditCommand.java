@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code weir audit}. */
 @Command(
     name = "audit",
-    description = "Read what was done and what was refused.",
+    description = "Read the audit log of allowed and denied actions.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = AuditListCommand.class,
     footer = {"", "  ./weir audit ls --user alice"})
@@ -17,6 +17,7 @@ final class AuditCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "What of the audit log? ls lists it.");
+    throw new ParameterException(
+        spec.commandLine(), "Missing subcommand. Use ls to list the audit log.");
   }
 }

@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "ls",
     description = {
-      "List what was done, the newest first: who signed in, looked at, changed or deleted what, made",
-      "tokens, changed rights, and what was refused."
+      "List audit log entries, newest first: sign-ins, reads, changes, deletions, token"
+          + " creation,",
+      "privilege changes and denied requests."
     },
     footer = {
       "",
@@ -32,9 +33,9 @@ final class AuditListCommand implements Callable<Integer> {
   private static final int PAGE_MAX = 1_000;
 
   enum Format {
-    /** For people: aligned columns. */
+    /** Human-readable aligned columns. */
     table,
-    /** As the server tells it, one JSON object a line. */
+    /** The server's entries, one JSON object per line. */
     json
   }
 
@@ -45,23 +46,22 @@ final class AuditListCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "N",
       defaultValue = "50",
-      description = "At most so many entries (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of entries (default: ${DEFAULT-VALUE}).")
   int limit;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "Only what this user did.")
+  @Option(names = "--user", paramLabel = "NAME", description = "Show only this user's entries.")
   @Nullable String user;
 
   @Option(
       names = "--format",
       defaultValue = "table",
-      description =
-          "How entries are printed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   Format format;
 
   @Override
   public Integer call() {
     if (limit < 1) {
-      throw new ParameterException(spec.commandLine(), "--limit is a number from 1.");
+      throw new ParameterException(spec.commandLine(), "--limit must be at least 1.");
     }
     List<JsonNode> entries = load(target.client());
     String text = format == Format.json ? lines(entries) : table(entries);

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "backup",
     description = {
-      "Copy all that Weir keeps to a folder or a bucket, while it is used.",
-      "Files that an earlier backup in the same place has are not copied again."
+      "Back up all Weir data to a directory or a bucket while Weir is in use.",
+      "Files already stored by an earlier backup in the same location are not copied " + "again."
     },
     footer = {
       "",
@@ -38,9 +38,9 @@ import picocli.CommandLine.Spec;
       "  ./weir backup --list /mnt/backups",
       "  ./weir restore /mnt/backups --data new-folder",
       "",
-      "A backup holds tokens and every row: keep others from reading it. For a bucket, the keys and"
-          + " the endpoint",
-      "are AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL."
+      "A backup contains tokens and all table data, so restrict access to it. Configure"
+          + " a bucket with",
+      "AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL."
     })
 final class BackupCommand implements Callable<Integer> {
   @Mixin Target target;
@@ -48,29 +48,29 @@ final class BackupCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "PLACE",
-      description = "A folder, which is made when it is not there, or s3://BUCKET/PREFIX.")
+      description = "Backup location: a directory (created if missing) or s3://BUCKET/PREFIX.")
   String place;
 
   @Option(
       names = "--keep",
       paramLabel = "N",
-      description = "Then remove all backups in the place but the last N.")
+      description = "After the backup, delete all but the newest N backups in the location.")
   @Nullable Integer keep;
 
   @ArgGroup @Nullable Instead instead;
 
-  /** What is done instead of making a backup. */
+  /** Mutually exclusive actions that run instead of creating a backup. */
   static final class Instead {
-    @Option(names = "--list", description = "List the backups in the place.")
+    @Option(names = "--list", description = "List the backups in the location.")
     boolean list;
 
-    @Option(names = "--check", description = "Read every byte of every backup in the place.")
+    @Option(names = "--check", description = "Verify the checksums of all backups in the location.")
     boolean check;
 
     @Option(
         names = "--delete",
         paramLabel = "ID",
-        description = "Remove one backup; the others stay whole.")
+        description = "Delete one backup. Other backups are not affected.")
     @Nullable String delete;
   }
 
@@ -86,7 +86,9 @@ final class BackupCommand implements Callable<Integer> {
   private int run() throws IOException, InterruptedException {
     if (keep != null && (keep < 1 || instead != null)) {
       throw new ParameterException(
-          spec.commandLine(), "--keep is a number from 1, and goes with making a backup.");
+          spec.commandLine(),
+          "--keep must be at least 1 and cannot be combined with --list, --check or "
+              + "--delete.");
     }
     try (BackupPlace backups = BackupPlace.open(place, System.getenv(), instead == null)) {
       if (instead == null) {
@@ -123,7 +125,7 @@ final class BackupCommand implements Callable<Integer> {
                 + " references files outside of its location. They were not copied for it.");
       }
       for (String file : made.missing()) {
-        System.err.println("Missing, so that a table is damaged: " + file);
+        System.err.println("A table is damaged because this file is missing: " + file);
       }
       return made.missing().isEmpty() ? 0 : 1;
     }
@@ -137,9 +139,10 @@ final class BackupCommand implements Callable<Integer> {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
           "There is no Weir data in " + target.folder().root() + ".",
-          "Name the data folder with --data.");
+          "Specify the data directory with --data.");
     }
-    System.err.println("Nothing runs on " + target.folder().root() + ": starts it for the backup.");
+    System.err.println(
+        "Weir is not running on " + target.folder().root() + "; starting it for the backup.");
     int port = Ports.findFree();
     ServerProcess server = ServerProcess.start(target.folder(), port, 0, List.of());
     try {

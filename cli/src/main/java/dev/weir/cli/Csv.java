@@ -3,15 +3,19 @@ package dev.weir.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.regex.Pattern;
 
-/** Fields of RFC 4180. */
+/** Formats CSV fields as specified by RFC 4180. */
 final class Csv {
-  /** Text that a reader may take for a remark, a ruled line, or quotes and blanks of its own. */
+  /**
+   * Matches strings that a CSV reader could mistake for a comment or a separator line, or strip of
+   * quotes and whitespace.
+   */
   private static final Pattern ODD = Pattern.compile("(?s)['#\\s].*|.*['\\s]|[-=_+|*:]+");
 
   private Csv() {}
 
   /**
-   * A value as a field: null is empty, text is quoted when it must be (the empty string always).
+   * Formats a value as a field. Null is empty; strings are quoted when necessary, and the empty
+   * string always is.
    */
   static String field(JsonNode value) {
     if (value.isNull()) {

@@ -11,15 +11,18 @@ import picocli.CommandLine.Parameters;
     name = "delete",
     description = {
       "Delete a resource.",
-      "A Table's data stays unless its deletionPolicy is Delete."
+      "A Table's data is retained unless its deletionPolicy is Delete."
     })
 final class DeleteCommand implements Callable<Integer> {
   @Mixin Target target;
 
-  @Parameters(index = "0", paramLabel = "KIND", description = "A kind, its plural or short name.")
+  @Parameters(
+      index = "0",
+      paramLabel = "KIND",
+      description = "Resource kind, or its plural or short name.")
   String kind;
 
-  @Parameters(index = "1", paramLabel = "NAME", description = "Its name.")
+  @Parameters(index = "1", paramLabel = "NAME", description = "Resource name.")
   String name;
 
   @Override

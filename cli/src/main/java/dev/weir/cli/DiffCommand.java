@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "diff",
     description =
-        "Tell what apply would change, and which charts would show other numbers. Changes nothing.",
+        "Show what apply would change, including changes to chart data, without "
+            + "applying anything.",
     footer = {"", "  ./weir diff -f examples/flights", "  ./weir diff -f dashboard.yaml"})
 final class DiffCommand implements Callable<Integer> {
   @Mixin Target target;
@@ -23,7 +24,7 @@ final class DiffCommand implements Callable<Integer> {
       required = true,
       paramLabel = "PATH",
       converter = YamlFiles.Converter.class,
-      description = "A YAML or JSON file, or a folder of them. Can be given several times.")
+      description = "A YAML or JSON file, or a directory of such files. Can be repeated.")
   List<Path> paths;
 
   @Override
@@ -32,7 +33,8 @@ final class DiffCommand implements Callable<Integer> {
     boolean right = true;
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {
-        // In a class of its own: other commands start without what reads resources.
+        // ApplyPreview is a separate class so that other commands start without loading the
+        // resource parser.
         right &= ApplyPreview.tell(client, file.getFileName().toString(), Files.readString(file));
       }
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code weir doctor}. */
 @Command(
     name = "doctor",
-    description = "Check what Weir needs on this machine, and say how to mend what is wrong.")
+    description = "Check Weir's prerequisites on this machine and suggest fixes.")
 final class DoctorCommand implements Callable<Integer> {
   private static final long DISK_BYTES_WANTED = 2_000_000_000L;
   private static final long MEMORY_BYTES_WANTED = 2_000_000_000L;
@@ -25,7 +25,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Mixin OwnPlace target;
   @Spec CommandSpec spec;
 
-  @Option(names = "--port", defaultValue = "7400", description = "The HTTP port you mean to use.")
+  @Option(names = "--port", defaultValue = "7400", description = "HTTP port to check.")
   int port;
 
   private boolean healthy = true;
@@ -38,7 +38,7 @@ final class DoctorCommand implements Callable<Integer> {
         "JDK",
         Runtime.version().feature() >= 25,
         "version " + Runtime.version(),
-        "Install a JDK 25.");
+        "Install JDK 25.");
     report(
         "app",
         Files.exists(Path.of(System.getProperty("weir.app"), "quarkus-run.jar")),
@@ -53,7 +53,10 @@ final class DoctorCommand implements Callable<Integer> {
         "Free some space, or use --data on another disk.");
     long memory = memoryBytes();
     report(
-        "memory", memory >= MEMORY_BYTES_WANTED, Progress.bytes(memory), "Weir needs about 2 GB.");
+        "memory",
+        memory >= MEMORY_BYTES_WANTED,
+        Progress.bytes(memory),
+        "Provide at least 2 GB of memory.");
     if (running.isPresent()) {
       ProcessRecord process = running.get();
       boolean ready = ApiClient.probe(process.url() + "/health/ready") == 200;
@@ -80,7 +83,7 @@ final class DoctorCommand implements Callable<Integer> {
           "data folder",
           writable,
           folder.root() + state,
-          "Give yourself the right to write there, or use --data.");
+          "Grant yourself write permission on the directory, or choose another with " + "--data.");
     } catch (WeirException e) {
       report("data folder", false, e.getMessage(), String.valueOf(e.hint()));
     }
@@ -91,7 +94,7 @@ final class DoctorCommand implements Callable<Integer> {
         "port " + number,
         Ports.isFree(number),
         "for " + purpose,
-        "Another program has it. Choose another with --port P.");
+        "Another process is using the port. Choose another with --port P.");
   }
 
   private void report(String what, boolean good, String detail, String remedy) {

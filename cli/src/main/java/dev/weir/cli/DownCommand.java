@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 /** {@code weir down}. */
 @Command(
     name = "down",
-    description = "Stop the Weir that runs on the data folder. Nothing is lost.")
+    description = "Stop the Weir server that runs on the data directory. No data is lost.")
 final class DownCommand implements Callable<Integer> {
   private static final int PATIENCE_SECONDS = 60;
 
@@ -23,9 +23,9 @@ final class DownCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Optional<ProcessRecord> running = ProcessRecord.read(target.folder());
-    // After a power cut another program may have the number that the record names.
+    // After a power failure, the recorded PID may belong to another process.
     if (running.isEmpty() || !FolderLock.isTaken(target.folder())) {
-      System.out.println("Nothing runs on " + target.folder().root() + ".");
+      System.out.println("Weir is not running on " + target.folder().root() + ".");
       return 0;
     }
     ProcessHandle process = ProcessHandle.of(running.get().pid()).orElse(null);
@@ -37,11 +37,11 @@ final class DownCommand implements Callable<Integer> {
         throw new WeirException(
             ErrorCode.UNAVAILABLE,
             "Process " + process.pid() + " did not stop within " + PATIENCE_SECONDS + " s.",
-            "Its log is in "
+            "See the log in "
                 + target.folder().logs()
-                + "; kill -9 "
+                + ". You can run kill -9 "
                 + process.pid()
-                + " loses nothing.",
+                + " without losing data.",
             e);
       }
     }

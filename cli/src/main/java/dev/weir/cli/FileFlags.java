@@ -9,7 +9,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Adds a flag for each {@link FileOption}, so that the command line has what SQL and REST have. */
+/**
+ * Adds a CLI option for each {@link FileOption}, so that the CLI supports the same options as SQL
+ * and REST.
+ */
 final class FileFlags implements IModelTransformer {
 
   @Override
@@ -25,7 +28,7 @@ final class FileFlags implements IModelTransformer {
     return command;
   }
 
-  /** The options that were given. */
+  /** Returns the file options specified on the command line. */
   static Map<FileOption, String> of(ParseResult line) {
     Map<FileOption, String> given = new EnumMap<>(FileOption.class);
     for (FileOption option : FileOption.values()) {

@@ -34,10 +34,14 @@ final class GetCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "KIND",
-      description = "A kind, its plural or short name, or all.")
+      description = "Resource kind, its plural or short name, or all.")
   String kind;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "One resource.")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Resource name. Omit to list all resources of the kind.")
   @Nullable String name;
 
   @Option(

@@ -6,11 +6,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code weir jobs cancel}. */
-@Command(name = "cancel", description = "Ask a job to stop.")
+@Command(name = "cancel", description = "Request cancellation of a job.")
 final class JobCancelCommand implements Callable<Integer> {
   @Mixin Target target;
 
-  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;
 
   @Override

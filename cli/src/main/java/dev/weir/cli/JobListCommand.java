@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code weir jobs ls}. */
 @Command(
     name = "ls",
-    description =
-        "List jobs, the newest first: yours, or everybody's when you are an administrator.")
+    description = "List your jobs, newest first. Administrators see the jobs of all users.")
 final class JobListCommand implements Callable<Integer> {
   enum State {
     queued,
@@ -28,14 +27,14 @@ final class JobListCommand implements Callable<Integer> {
   @Option(
       names = "--state",
       paramLabel = "STATE",
-      description = "Only those that are ${COMPLETION-CANDIDATES}.")
+      description = "Show only jobs in this state: ${COMPLETION-CANDIDATES}.")
   @Nullable State state;
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "50",
-      description = "At most so many, up to 1000 (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of jobs, up to 1000 (default: ${DEFAULT-VALUE}).")
   int limit;
 
   @Override

@@ -18,13 +18,13 @@ import picocli.CommandLine.Parameters;
 final class JobResultCommand implements Callable<Integer> {
   @Mixin Target target;
 
-  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;
 
   @Option(
       names = "--format",
       defaultValue = "table",
-      description = "How rows are printed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   ResultFormat format;
 
   @Override
@@ -37,8 +37,8 @@ final class JobResultCommand implements Callable<Integer> {
     if (!status.path("state").asText().equals("SUCCEEDED")) {
       throw new WeirException(
           ErrorCode.QUERY_NOT_FOUND,
-          "The job has not ended: it is " + status.path("state").asText() + ".",
-          "./weir jobs show " + id + " tells how far it is.");
+          "The job has not finished: its state is " + status.path("state").asText() + ".",
+          "Check its progress with ./weir jobs show " + id + ".");
     }
     format.print(client, id, System.out);
     Terminal.printWarnings(status);

@@ -6,11 +6,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code weir jobs retry}. */
-@Command(name = "retry", description = "Have a job that failed or was cancelled done again.")
+@Command(name = "retry", description = "Retry a failed or cancelled job.")
 final class JobRetryCommand implements Callable<Integer> {
   @Mixin Target target;
 
-  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;
 
   @Override

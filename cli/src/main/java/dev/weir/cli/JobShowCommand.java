@@ -6,11 +6,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code weir jobs show}. */
-@Command(name = "show", description = "Print all about a job.")
+@Command(name = "show", description = "Show the details of a job.")
 final class JobShowCommand implements Callable<Integer> {
   @Mixin Target target;
 
-  @Parameters(paramLabel = "ID", description = "Of the job, as ls prints it.")
+  @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;
 
   @Override

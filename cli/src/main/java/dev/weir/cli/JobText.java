@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** Jobs as people read them. */
+/** Formats jobs for the terminal. */
 final class JobText {
   private JobText() {}
 
-  /** {@code running 40 %}, {@code queued}. */
+  /** Formats the state, for example {@code running 40 %} or {@code queued}. */
   static String state(JsonNode job) {
     String state = job.path("state").asText().toLowerCase(Locale.ROOT);
     double percent = job.path("percent").asDouble();
@@ -21,21 +21,21 @@ final class JobText {
         : state + (percent < 0 ? "" : " " + Math.round(percent) + " %");
   }
 
-  /** To the second; empty when there is none. */
+  /** Formats a timestamp to the second, or returns an empty string if it is absent. */
   static String time(JsonNode epochMillis) {
     return epochMillis.isNumber()
         ? Instant.ofEpochMilli(epochMillis.asLong()).truncatedTo(ChronoUnit.SECONDS).toString()
         : "";
   }
 
-  /** Why it failed, or what it does. */
+  /** Returns the job's error message, or its progress message if it has not failed. */
   static String message(JsonNode job) {
     return job.path("error").isObject()
         ? job.at("/error/message").asText()
         : job.path("message").asText();
   }
 
-  /** Everything about a job, a line each. */
+  /** Formats the details of a job, one field per line. */
   static String describe(JsonNode job) {
     StringBuilder text = new StringBuilder();
     line(text, "job", job.path("id").asText());

@@ -9,8 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "jobs",
     description =
-        "See and steer what goes on by itself: notebooks with a schedule, statements that were run with"
-            + " --async.",
+        "Manage background jobs, such as scheduled notebooks and statements run with " + "--async.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       JobListCommand.class,
@@ -26,6 +25,7 @@ final class JobsCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "What of the jobs? ls lists them; the others take an ID.");
+        spec.commandLine(),
+        "Missing subcommand. Use ls to list jobs; the other subcommands take a job ID.");
   }
 }

@@ -3,8 +3,9 @@ package dev.weir.cli;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables that the {@code kubectl-weir} script sets when it runs the CLI against a cluster.
- * They are internal to these two programs; each is null when the CLI is run directly.
+ * The environment variables that the {@code kubectl-weir} script sets when it runs the CLI against
+ * a cluster. They are internal to the script and the CLI; each is null when the CLI is run
+ * directly.
  */
 final class KubectlPlugin {
   private KubectlPlugin() {}
@@ -14,7 +15,10 @@ final class KubectlPlugin {
     return System.getenv("WEIR_PLUGIN_URL");
   }
 
-  /** The command prefix that reaches the same Warehouse again: {@code kubectl weir -n sales}. */
+  /**
+   * Returns the command prefix that targets the same Warehouse, such as {@code kubectl weir -n
+   * sales}.
+   */
   static @Nullable String command() {
     return System.getenv("WEIR_PLUGIN_COMMAND");
   }

@@ -8,9 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Reads a time as people write it: {@code 90s}, {@code 15m}, {@code 12h}, {@code 30d}, {@code 4w}.
- */
+/** Parses a duration such as {@code 90s}, {@code 15m}, {@code 12h}, {@code 30d} or {@code 4w}. */
 final class Lifetime implements ITypeConverter<Duration> {
   private static final Pattern TEXT = Pattern.compile("(\\d{1,9})([smhdw])");
   private static final Map<String, ChronoUnit> UNITS =
@@ -22,7 +20,10 @@ final class Lifetime implements ITypeConverter<Duration> {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
       throw new TypeConversionException(
-          "'" + text + "' is not a time. Write a number with s, m, h, d or w, such as 30d.");
+          "'"
+              + text
+              + "' is not a valid duration. Use a number followed by s, m, h, d or w, such as"
+              + " 30d.");
     }
     long amount = Long.parseLong(matcher.group(1));
     String unit = matcher.group(2);

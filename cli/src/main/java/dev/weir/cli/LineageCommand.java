@@ -13,15 +13,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "lineage",
     description = {
-      "Tell where a table or view comes from, what is made of it, and who reads it: by the",
-      "statements that ran here."
+      "Show the upstream and downstream lineage and the readers of a table or view,",
+      "based on the statements that Weir has executed."
     },
     footer = {"", "  ./weir lineage flights", "  ./weir lineage sales.orders --depth 1"})
 final class LineageCommand implements Callable<Integer> {
   enum Format {
-    /** For people. */
+    /** Human-readable trees. */
     text,
-    /** As the server tells it. */
+    /** The server's responses, unchanged. */
     json
   }
 
@@ -36,13 +36,13 @@ final class LineageCommand implements Callable<Integer> {
       names = "--depth",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Steps from one table to the next (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of lineage steps to follow (default: ${DEFAULT-VALUE}).")
   int depth;
 
   @Option(
       names = "--format",
       defaultValue = "text",
-      description = "How it is printed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   Format format;
 
   @Override
@@ -62,7 +62,7 @@ final class LineageCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Also {@code table/NAME}, as kubectl names objects. */
+  /** Returns the catalog API path of a table. Also accepts kubectl's {@code table/NAME} form. */
   private static String path(String table) {
     String name = table.startsWith("table/") ? table.substring("table/".length()) : table;
     int dot = name.lastIndexOf('.');

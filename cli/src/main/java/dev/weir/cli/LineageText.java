@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** The lineage of a table as people read it: two trees, and who reads the table. */
+/**
+ * Formats a table's lineage for the terminal: the upstream tree, the downstream tree and the
+ * readers.
+ */
 final class LineageText {
   private static final String INDENT = "  ";
 
@@ -17,10 +20,10 @@ final class LineageText {
   static String of(JsonNode lineage, JsonNode readers) {
     String table = lineage.path("table").asText();
     StringBuilder out = new StringBuilder(table).append('\n');
-    tree(out, "made of", lineage.path("from"), table, "target", "source");
-    tree(out, "what is made of it", lineage.path("to"), table, "source", "target");
+    tree(out, "upstream", lineage.path("from"), table, "target", "source");
+    tree(out, "downstream", lineage.path("to"), table, "source", "target");
     if (!lineage.path("complete").asBoolean()) {
-      out.append(INDENT).append("There is more: --depth goes further.\n");
+      out.append(INDENT).append("The lineage is truncated. Increase --depth to see more.\n");
     }
     readers(out, readers);
     return out.toString();
@@ -28,7 +31,7 @@ final class LineageText {
 
   private static void tree(
       StringBuilder out, String title, JsonNode steps, String table, String near, String far) {
-    out.append(INDENT).append(title).append(steps.isEmpty() ? ": nothing that is known\n" : ":\n");
+    out.append(INDENT).append(title).append(steps.isEmpty() ? ": none known\n" : ":\n");
     branch(out, INDENT + INDENT, steps, table, near, far, new HashSet<>(Set.of(table)));
   }
 
@@ -64,7 +67,7 @@ final class LineageText {
 
   private static void columns(StringBuilder out, String indent, JsonNode columns) {
     if (!columns.isArray()) {
-      out.append(indent).append("columns: the statement does not tell for certain\n");
+      out.append(indent).append("columns: cannot be determined from the statement\n");
     }
     for (JsonNode column : columns) {
       out.append(indent)

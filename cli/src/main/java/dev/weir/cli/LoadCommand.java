@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
     name = "load",
     modelTransformer = FileFlags.class,
     description = {
-      "Load files into a table: all of them in one commit, or nothing.",
+      "Load files into a table atomically, in a single commit.",
       "",
-      "How a file is written is found out from it; what you say counts more."
+      "The file format is detected automatically. Explicit options take precedence."
     },
     footer = {
       "",
@@ -35,14 +35,17 @@ final class LoadCommand implements Callable<Integer> {
   @Mixin Target target;
   @Spec CommandSpec command;
 
-  @Parameters(index = "0", paramLabel = "TABLE", description = "table or namespace.table")
+  @Parameters(
+      index = "0",
+      paramLabel = "TABLE",
+      description = "Target table, as table or namespace.table.")
   String table;
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "FILE",
-      description = "CSV, JSON or Parquet files; .gz and .zst, too.")
+      description = "CSV, JSON or Parquet files, optionally compressed (.gz, .zst).")
   List<Path> files;
 
   @Override
@@ -51,8 +54,8 @@ final class LoadCommand implements Callable<Integer> {
       if (!Files.isReadable(file) || !Files.isRegularFile(file)) {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
-            "There is no readable file " + file + ".",
-            "Nothing was loaded.");
+            "File " + file + " does not exist or is not readable.",
+            "Check the path and permissions. Nothing was loaded.");
       }
     }
     load(target.client());
@@ -90,12 +93,12 @@ final class LoadCommand implements Callable<Integer> {
     tell(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText(), status);
   }
 
-  /** What the server has to say about the file; nothing for most. */
+  /** Prints the rejected row count and the server's warnings, if there are any. */
   private static void tell(long rejected, String report, String notes, JsonNode status) {
     if (rejected > 0) {
       System.out.printf(
           Locale.ROOT,
-          "  %,d %s left out. All of them are in the object %s of the warehouse's store.%n",
+          "  %,d %s rejected. See the report %s in the warehouse's object store.%n",
           rejected,
           rejected == 1 ? "row was" : "rows were",
           report);

@@ -2,12 +2,15 @@ package dev.weir.cli;
 
 import picocli.CommandLine.Option;
 
-/** The data folder of a command that starts, stops or checks the Weir of this machine. */
+/**
+ * The options of commands that start, stop or check the local server and so take only a data
+ * directory.
+ */
 final class OwnPlace extends Place {
-  /** Scripts may pass it, since all commands took it once. */
+  /** Accepts and ignores {@code --url}, for compatibility with existing scripts. */
   @Option(names = "--url", hidden = true)
   void warnOfUrl(String unused) {
     System.err.println(
-        "--url changes nothing here: the command works on a data folder, see --data.");
+        "--url is ignored: this command works on a local data directory. Use --data.");
   }
 }

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The data folder that a command is about. */
+/** The {@code --data} option, which selects the data directory of a command. */
 class Place {
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Data folder (default: WEIR_DATA, else ${sys:weir.data.default:-.weir beside the"
-              + " launcher}).")
+          "Data directory (default: WEIR_DATA, else ${sys:weir.data.default:-.weir "
+              + "beside the launcher}).")
   @Nullable Path data;
 
   DataFolder folder() {

@@ -7,17 +7,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Checks of ports on the loopback interface. */
+/** Checks the availability of loopback ports. */
 final class Ports {
   private Ports() {}
 
-  /** Fails with PORT_IN_USE when {@code port}, meant for {@code purpose}, cannot be listened on. */
+  /**
+   * Fails with PORT_IN_USE if {@code port} cannot be bound. {@code purpose} names the port in the
+   * message.
+   */
   static void requireFree(int port, String purpose) {
     if (!isFree(port)) {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
-          "Port " + port + ", for " + purpose + ", is taken by another program.",
-          "Choose others with --port P (Flight SQL then listens on P + 10).");
+          "Port " + port + " (" + purpose + ") is in use by another process.",
+          "Choose another port with --port P. Flight SQL then listens on P + 10.");
     }
   }
 
@@ -31,7 +34,7 @@ final class Ports {
     }
   }
 
-  /** A port that is free just now. */
+  /** Returns a currently free port without reserving it. */
   static int findFree() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();

@@ -3,11 +3,11 @@ package dev.weir.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 
-/** A query's progress in words. */
+/** Formats query progress, row counts and sizes for the terminal. */
 final class Progress {
   private Progress() {}
 
-  /** One line for a {@code QueryStatus}: percent, rows, bytes, seconds. */
+  /** Formats a {@code QueryStatus} as one line with percentage, rows, bytes and elapsed time. */
   static String describe(JsonNode status) {
     JsonNode stats = status.path("stats");
     StringBuilder line = new StringBuilder();
@@ -32,12 +32,12 @@ final class Progress {
     return line.toString();
   }
 
-  /** {@code 1 row}, {@code 1,000 rows}. */
+  /** Formats a row count, such as {@code 1 row} or {@code 1,000 rows}. */
   static String rows(long count) {
     return String.format(Locale.ROOT, count == 1 ? "%,d row" : "%,d rows", count);
   }
 
-  /** Decimal units, as storage is sold and metrics are written: {@code 1.7 MB}. */
+  /** Formats a size in decimal units, as used for storage and metrics: {@code 1.7 MB}. */
   static String bytes(long count) {
     if (count < 1_000) {
       return count + " B";

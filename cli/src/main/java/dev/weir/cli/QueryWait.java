@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 final class QueryWait {
   private QueryWait() {}
 
-  /** The final {@code QueryStatus}. */
+  /** Waits for the query to finish and returns its final {@code QueryStatus}. */
   static JsonNode await(ApiClient client, String id) {
     Thread canceller = new Thread(() -> client.delete("/api/v1/queries/" + id));
     Runtime.getRuntime().addShutdownHook(canceller);

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Watches applied resources become true, and says on the terminal how far they are. */
+/** Waits for applied resources to be reconciled and shows their progress on the terminal. */
 final class ResourceWait {
   private static final long POLL_MILLIS = 150;
 
@@ -24,7 +24,8 @@ final class ResourceWait {
       List<JsonNode> pending = inPhase(items, "Pending");
       inPhase(items, "Ready").forEach(item -> print(item, printed));
       if (pending.isEmpty()) {
-        // Only now is a failure one: what was pending could have been its cause.
+        // Report failures only now: a resource may fail temporarily while its dependencies are
+        // pending.
         List<JsonNode> failed = inPhase(items, "Failed");
         failed.forEach(item -> print(item, printed));
         Terminal.endProgress();

@@ -21,26 +21,26 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/** The images of Weir itself, from what the build has made, and of what it runs beside itself. */
+/** The images of Weir, assembled from the build output, and of the services that it manages. */
 public final class WeirImages {
-  /** The data plane. */
+  /** The data plane image. */
   public static final String SERVER = "weir.dev/weir:test";
 
-  /** The operator. */
+  /** The operator image. */
   public static final String OPERATOR = "weir.dev/operator:test";
 
-  /** Managed object stores. */
+  /** The image for managed object stores. */
   public static final String MINIO = "weir.dev/e2e/minio:1";
 
-  /** Managed metadata databases. */
+  /** The image for managed metadata databases. */
   public static final String POSTGRES = "weir.dev/e2e/postgres:18";
 
-  /** Managed Redis servers. */
+  /** The image for managed Redis servers. */
   public static final String REDIS = "weir.dev/e2e/redis:1";
 
   private static final String APP = "opt/weir/app";
 
-  /** Where {@code weir-server} has the JVM look for native libraries. */
+  /** The native library path that {@code weir-server} passes to the JVM. */
   private static final String NATIVE = "opt/weir/lib";
 
   private static final String POSTGRES_ARCHIVE = "/postgres-linux-x86_64.txz";
@@ -52,15 +52,15 @@ public final class WeirImages {
   private final boolean trained;
 
   /**
-   * @param clone whose modules {@code local} and {@code operator} are built
+   * @param clone the repository root; the server and the operator must already be built
    */
   public WeirImages(Path clone, ClusterBinaries binaries) {
     this(clone, binaries, true);
   }
 
   /**
-   * @param trained whether processes start with the JVM's start-up cache, as those that are
-   *     released do. To make it takes minutes for each build.
+   * @param trained whether to include the JVM's AOT cache, as released images do. Creating it takes
+   *     minutes per build.
    */
   public WeirImages(Path clone, ClusterBinaries binaries, boolean trained) {
     this.clone = clone;
@@ -69,12 +69,11 @@ public final class WeirImages {
     this.base = new BaseImages(binaries);
   }
 
-  /** All of them. */
   public List<Image> all() {
     return List.of(server(), operator(), minio(), postgres(), redis());
   }
 
-  /** The program of every pod of the data plane. */
+  /** Returns the image that every data plane pod runs. */
   public Image server() {
     Path start = clone.resolve("dist/src/main/image/weir-server");
     Image image =
@@ -104,7 +103,6 @@ public final class WeirImages {
         : complete;
   }
 
-  /** The operator. */
   public Image operator() {
     Image untrained = application(OPERATOR, "operator").startedBy(startOperator(List.of()));
     return trained
@@ -118,8 +116,9 @@ public final class WeirImages {
   }
 
   /**
-   * A JVM that makes its cache of start-up must be started as one that uses it, but for that. Where
-   * it does not fit, the operator starts without it and says nothing of it.
+   * Returns the operator's command line. The training run and normal runs must use the same JVM
+   * options apart from the cache option. If the cache does not match, the operator silently starts
+   * without it.
    */
   private static String[] startOperator(List<String> cache) {
     return Stream.of(
@@ -140,7 +139,9 @@ public final class WeirImages {
         .toArray(String[]::new);
   }
 
-  /** Libraries lie below the application, which changes more often. */
+  /**
+   * Builds an application image. Dependencies go in a lower layer because they change less often.
+   */
   private Image application(String reference, String module) {
     Path app = clone.resolve(module).resolve("target").resolve("quarkus-app");
     Path libraries = app.resolve("lib");
@@ -158,7 +159,8 @@ public final class WeirImages {
             writer ->
                 new NativeLibraries(System.getProperty("os.arch"), -1)
                     .write(libraries, writer, APP + "/lib", NATIVE));
-    // Folder quarkus follows from the rest, but names in it differ from build to build.
+    // The quarkus directory is not hashed: it is derived from the other inputs, but its generated
+    // names differ between builds.
     Layer above =
         Layer.require(
             binaries.cache(),
@@ -176,7 +178,7 @@ public final class WeirImages {
     return base.java().over(reference, below).over(reference, above);
   }
 
-  /** The object store, with the arguments that its own image takes. */
+  /** Returns a MinIO image that accepts the same arguments as the official image. */
   public Image minio() {
     Path program = binaries.minio();
     Layer layer =
@@ -188,7 +190,9 @@ public final class WeirImages {
     return base.java().over(MINIO, layer).startedBy("/usr/bin/minio");
   }
 
-  /** The database, with the variables of its official image. */
+  /**
+   * Returns a PostgreSQL image that accepts the same environment variables as the official image.
+   */
   public Image postgres() {
     byte[] script = resource("postgres.sh");
     Layer layer =
@@ -203,7 +207,7 @@ public final class WeirImages {
     return base.java().over(POSTGRES, layer).startedBy("/opt/postgres/start");
   }
 
-  /** Redis, with the arguments that its official image takes. */
+  /** Returns a Redis image that accepts the same arguments as the official image. */
   public Image redis() {
     return base.ofPackages(REDIS, "redis", List.of("redis-server"));
   }

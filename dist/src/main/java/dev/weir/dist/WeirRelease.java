@@ -6,9 +6,11 @@ import dev.weir.e2e.cluster.process.Command;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Weir's operator, by Helm and the chart of the clone, with images that the nodes have. */
+/**
+ * Installs the operator with the repository's Helm chart, using the images preloaded on the nodes.
+ */
 public final class WeirRelease {
-  /** Where the operator runs. */
+  /** The operator's namespace. */
   public static final String NAMESPACE = "weir-system";
 
   private final Path clone;
@@ -20,21 +22,20 @@ public final class WeirRelease {
   }
 
   /**
-   * Installs it and waits until it is ready.
+   * Installs the operator and waits until it is ready.
    *
-   * @param kubeconfig of a cluster whose nodes have {@link WeirImages#all()}
-   * @param settings more of the chart's values, as {@code npmRegistry=http://…}
-   * @throws WeirException when Helm fails; its words
+   * @param kubeconfig the kubeconfig of a cluster whose nodes have loaded {@link WeirImages#all()}
+   * @param settings additional chart values, such as {@code npmRegistry=http://…}
+   * @throws WeirException with Helm's output if Helm fails
    */
   public void install(Path kubeconfig, List<String> settings) {
     String unused =
         helm(kubeconfig, settings).and("--wait", "--timeout=2m").run("install Weir's operator");
   }
 
-  /** Installs it where nothing can run: definitions and rights are there. */
+  /** Installs the chart in a cluster without nodes, where only the CRDs and RBAC take effect. */
   void installWithoutNodes(Path kubeconfig) {
-    String unused =
-        helm(kubeconfig, List.of("webhook.enabled=false")).run("install Weir's definitions");
+    String unused = helm(kubeconfig, List.of("webhook.enabled=false")).run("install Weir's CRDs");
   }
 
   private Command helm(Path kubeconfig, List<String> settings) {

@@ -1,4 +1,4 @@
-/** Weir itself in a cluster: its images, and its operator by Helm. */
+/** Builds Weir's images and standalone archive, and installs the operator with Helm. */
 @NullMarked
 package dev.weir.dist;
 

@@ -4,29 +4,30 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * What a data folder had at one moment.
+ * The manifest of a point-in-time backup of a data directory.
  *
- * @param format raised when a backup cannot be read by the version before
- * @param id when it was begun, in UTC; sorts by time
- * @param files all of them
+ * @param format the format version; incremented when older versions can no longer read a backup
+ * @param id the start time in UTC; sorts chronologically
+ * @param files all files in the backup
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Backup(int format, String id, List<File> files) {
   static final int FORMAT = 1;
 
   /**
-   * A file of the data folder.
+   * A file in a backup.
    *
-   * @param path in the data folder
-   * @param key under which the backup's place has its bytes; files that did not change share it
-   * @param size bytes
-   * @param modifiedEpochMillis when it was written
-   * @param sha256 of its bytes, hexadecimal
+   * @param path the path relative to the data directory
+   * @param key the object key in the backup location; shared between backups if the file is
+   *     unchanged
+   * @param size the size in bytes
+   * @param modifiedEpochMillis the modification time
+   * @param sha256 the hex-encoded hash of the content
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record File(String path, String key, long size, long modifiedEpochMillis, String sha256) {}
 
-  /** Bytes of all files. */
+  /** Returns the total size of the files. */
   public long bytes() {
     return files.stream().mapToLong(File::size).sum();
   }

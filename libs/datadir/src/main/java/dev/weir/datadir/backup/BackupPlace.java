@@ -29,9 +29,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where backups are kept: a folder or a bucket. {@code files/} has the bytes, those that did not
- * change once for all backups; {@code backups/} has a list of files for each backup, written last,
- * whose name ends with the start of its own hash. For one process at a time, see {@link PlaceLock}.
+ * A directory or bucket that stores backups. {@code files/} holds file contents, with unchanged
+ * files shared between backups. {@code backups/} holds one manifest per backup, which is written
+ * last and has a prefix of its own hash in its name. Only one process may modify a location at a
+ * time; see {@link PlaceLock}.
  */
 public final class BackupPlace implements AutoCloseable {
   static final String FILES = "files/";
@@ -51,11 +52,11 @@ public final class BackupPlace implements AutoCloseable {
   }
 
   /**
-   * Opens a place.
+   * Opens a backup location.
    *
-   * @param name a folder, or {@code s3://BUCKET/PREFIX}
-   * @param environment with the variables that the AWS command line reads, for a bucket
-   * @param create whether a folder is made when it is not there
+   * @param name a directory, or {@code s3://BUCKET/PREFIX}
+   * @param environment the environment, for the AWS CLI variables that configure a bucket
+   * @param create whether to create a missing directory
    * @throws WeirException INVALID_CONFIGURATION, RESOURCE_NOT_FOUND, UNAVAILABLE
    */
   public static BackupPlace open(String name, Map<String, String> environment, boolean create) {
@@ -69,8 +70,8 @@ public final class BackupPlace implements AutoCloseable {
     if (!create && !Files.isDirectory(folder)) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
-          "There is no folder " + folder + ".",
-          "Name the place that ./weir backup was given.");
+          "Backup directory " + folder + " does not exist.",
+          "Specify the location that was passed to ./weir backup.");
     }
     return new BackupPlace(ObjectStores.open(StorageConfig.folder(folder.toString())));
   }
@@ -92,7 +93,7 @@ public final class BackupPlace implements AutoCloseable {
     return store;
   }
 
-  /** The ids of all complete backups, the oldest first. */
+  /** Returns the IDs of all complete backups, oldest first. */
   public List<String> ids() throws IOException {
     return List.copyOf(lists().keySet());
   }
@@ -111,7 +112,7 @@ public final class BackupPlace implements AutoCloseable {
   }
 
   /**
-   * The backup of that id.
+   * Reads and verifies the manifest of a backup.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, CORRUPT_DATA_FILE
    */
@@ -121,32 +122,32 @@ public final class BackupPlace implements AutoCloseable {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
           "There is no complete backup '" + id + "' in " + store + ".",
-          "./weir backup --list names those that there are.");
+          "List the available backups with ./weir backup --list.");
     }
     byte[] content = bytes(list.key());
     if (!list.key().endsWith("." + hash(content) + ".json")) {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
-          "The list of files of backup " + id + " is damaged.",
-          "Use another backup; ./weir backup --list names them.");
+          "The manifest of backup " + id + " is damaged.",
+          "Use another backup. List them with ./weir backup --list.");
     }
     Backup backup = json.readValue(content, Backup.class);
     if (backup.format() > Backup.FORMAT) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "Backup " + id + " was made by a newer Weir.",
-          "Use that version, or a later one.");
+          "Backup " + id + " was created by a newer version of Weir.",
+          "Use the Weir version that created the backup, or a later one.");
     }
     return backup;
   }
 
-  /** The newest backup; empty when there is none. */
+  /** Returns the newest backup, if any. */
   public Optional<Backup> newest() throws IOException {
     List<String> ids = ids();
     return ids.isEmpty() ? Optional.empty() : Optional.of(read(ids.getLast()));
   }
 
-  /** Makes a backup complete. */
+  /** Writes the manifest, which marks the backup as complete. */
   void save(Backup backup) throws IOException {
     byte[] content = json.writeValueAsBytes(backup);
     store.put(
@@ -154,13 +155,15 @@ public final class BackupPlace implements AutoCloseable {
     store.delete(List.of(UNFINISHED));
   }
 
-  /** Remembers what a backup that may be cut off has copied. */
+  /** Records the files copied so far, so that an interrupted backup can be resumed. */
   void saveUnfinished(Collection<Backup.File> files) throws IOException {
     Backup backup = new Backup(Backup.FORMAT, "", List.copyOf(files));
     store.put(UNFINISHED, json.writeValueAsBytes(backup), PutCondition.NONE);
   }
 
-  /** What the newest backup, and one that was cut off after it, have: by their keys. */
+  /**
+   * Returns, by key, the files stored by the newest backup and by any interrupted backup after it.
+   */
   Map<String, Backup.File> known() throws IOException {
     Map<String, Backup.File> known = new HashMap<>();
     newest().ifPresent(backup -> backup.files().forEach(file -> known.put(file.key(), file)));
@@ -169,7 +172,7 @@ public final class BackupPlace implements AutoCloseable {
           .files()
           .forEach(file -> known.put(file.key(), file));
     }
-    // What somebody has deleted is copied again.
+    // Drop files that were deleted from the location, so that they are copied again.
     Map<String, Long> sizes = new HashMap<>();
     each(FILES, object -> sizes.put(object.key(), object.size()));
     known.values().removeIf(file -> !Long.valueOf(file.size()).equals(sizes.get(file.key())));
@@ -177,18 +180,19 @@ public final class BackupPlace implements AutoCloseable {
   }
 
   /**
-   * Removes backups, and the files that no other has.
+   * Deletes backups and the files that no remaining backup references.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND; nothing is removed
+   * @throws WeirException RESOURCE_NOT_FOUND if an ID is unknown; nothing is deleted
    */
   public void delete(Collection<String> ids) throws IOException {
     Map<String, ObjectInfo> lists = lists();
     for (String id : ids) {
       if (!lists.containsKey(id)) {
-        Backup unused = read(id); // says so
+        Backup unused = read(id); // throws RESOURCE_NOT_FOUND
       }
     }
-    // Read first: a list that is damaged must not cost the files that it names.
+    // Read the remaining manifests before deleting anything, so that a damaged manifest does not
+    // cause its files to be deleted.
     Set<String> kept = new HashSet<>();
     for (String id : lists.keySet()) {
       if (!ids.contains(id)) {
@@ -208,9 +212,9 @@ public final class BackupPlace implements AutoCloseable {
   }
 
   /**
-   * Paths of files that are missing or damaged, found out by reading all of them.
+   * Reads every file of a backup and returns the paths of those that are missing or damaged.
    *
-   * @param whole keys that need not be read again; those that are found to be whole are added
+   * @param whole the keys already verified, which are skipped; newly verified keys are added
    */
   public List<String> check(Backup backup, Set<String> whole) throws IOException {
     List<String> damaged = new ArrayList<>();

@@ -32,12 +32,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * Makes one backup while its source is written to. Files of tables never change, so each is copied
- * once, for this backup and all later ones. One that is gone when its turn comes was removed since
- * the list was made: then a newer list is taken, with most of its files copied already. Used once.
+ * Creates a backup while the source continues to accept writes. Table files are immutable, so each
+ * is copied once and shared with later backups. If a file is deleted between listing and copying,
+ * the run takes a new snapshot, most of whose files are already copied. Single-use.
  */
 public final class BackupRun {
-  /** Directly under the data folder, tables are in {@code objects}; see {@code DataFolder}. */
+  /** The subdirectory of the data directory that holds table files; see {@code DataFolder}. */
   static final String OBJECTS = "objects/";
 
   private static final DateTimeFormatter ID =
@@ -57,7 +57,7 @@ public final class BackupRun {
   private List<String> incomplete = List.of();
 
   /**
-   * @param progress is told how many files and bytes have been copied
+   * @param progress receives the number of files and bytes copied so far
    */
   public BackupRun(BackupSource source, BackupPlace place, BiConsumer<Long, Long> progress) {
     this.source = source;
@@ -81,9 +81,9 @@ public final class BackupRun {
       List<String> incomplete) {}
 
   /**
-   * Makes the backup. When it fails, the next one goes on with what was copied.
+   * Creates the backup. After a failure, the next run reuses the files already copied.
    *
-   * @throws WeirException UNAVAILABLE, DISK_FULL and what the source says
+   * @throws WeirException UNAVAILABLE, DISK_FULL, or an error from the source
    */
   public Made run() throws IOException, InterruptedException {
     known.putAll(place.known());
@@ -94,7 +94,8 @@ public final class BackupRun {
         List<Backup.File> files = new ArrayList<>();
         List<NamedFile> tables = copyPoint(id, files);
         Set<String> gone = copyTables(tables, files);
-        // What is missing from two lists in a row was not removed in between.
+        // A file that is missing from two consecutive snapshots is lost rather than concurrently
+        // deleted.
         if (gone.equals(missing)) {
           Backup backup = new Backup(Backup.FORMAT, id, files);
           place.save(backup);
@@ -103,8 +104,8 @@ public final class BackupRun {
         if (points == POINTS_MAX) {
           throw new WeirException(
               ErrorCode.UNAVAILABLE,
-              "Tables are rewritten faster than their files can be copied.",
-              "Try again: the next backup goes on with what this one has copied.");
+              "Tables are being rewritten faster than their files can be copied.",
+              "Run the backup again. It reuses the files that were already copied.");
         }
         missing = gone;
       }
@@ -149,7 +150,7 @@ public final class BackupRun {
     return tables;
   }
 
-  /** The files that are not there. */
+  /** Copies the table files and returns the keys of those that no longer exist. */
   private Set<String> copyTables(List<NamedFile> tables, List<Backup.File> files)
       throws IOException, InterruptedException {
     Set<String> gone = new TreeSet<>();
@@ -187,7 +188,7 @@ public final class BackupRun {
     try (InputStream in = source.open(table.key())) {
       Backup.File copied = copy(path, key, table.modifiedEpochMillis(), in);
       if (copied.size() != table.size()) {
-        throw new IOException(table.key() + " was cut off on its way");
+        throw new IOException(table.key() + " was truncated during the transfer");
       }
       known.put(key, copied);
       noteSometimes();
@@ -211,7 +212,10 @@ public final class BackupRun {
     }
   }
 
-  /** So that also after a power cut the next backup has little to copy again. */
+  /**
+   * Saves a checkpoint periodically, so that little has to be copied again even after a power
+   * failure.
+   */
   private void noteSometimes() throws IOException {
     long noted = bytesNoted.get();
     long copied = bytesCopied.get();

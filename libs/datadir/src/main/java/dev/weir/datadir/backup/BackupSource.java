@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 
-/** A running Weir that is backed up. Thread-safe. */
+/** A running Weir server that is being backed up. Thread-safe. */
 public interface BackupSource {
-  /** The entry of {@link #point} with the files of tables, one {@link NamedFile} a line. */
+  /** The zip entry of {@link #point} that lists the table files, one {@link NamedFile} per line. */
   String TABLES = "tables.jsonl";
 
   /**
@@ -16,24 +16,24 @@ public interface BackupSource {
   String INCOMPLETE = "incomplete-tables.json";
 
   /**
-   * A file of a table, which never changes.
+   * An immutable table file.
    *
-   * @param key in the object store
-   * @param size bytes; -1 when it is missing
-   * @param modifiedEpochMillis when it was written
+   * @param key the key in the object store
+   * @param size the size in bytes, or -1 if the file is missing
+   * @param modifiedEpochMillis the modification time
    */
   record NamedFile(String key, long size, long modifiedEpochMillis) {}
 
   /**
-   * All other files as they are at one moment, under their paths in the data folder, and the list
-   * of the files that tables have at that moment: a zip file. The caller closes it.
+   * Returns a point-in-time snapshot as a zip stream: the list of table files, and all other files
+   * under their paths in the data directory. The caller closes the stream.
    */
   InputStream point() throws IOException;
 
   /**
-   * The bytes of a table's file. The caller closes it.
+   * Opens a table file. The caller closes the stream.
    *
-   * @throws NoSuchFileException when it was removed since
+   * @throws NoSuchFileException if the file was deleted after the snapshot
    */
   InputStream open(String key) throws IOException;
 }

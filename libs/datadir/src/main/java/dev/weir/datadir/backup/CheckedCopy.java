@@ -10,15 +10,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Copies bytes and tells their hash. Stateless. */
+/** Copies a stream while computing its SHA-256 hash. Stateless. */
 final class CheckedCopy {
   private CheckedCopy() {}
 
   /**
-   * What was copied.
+   * The size and hash of the copied content.
    *
-   * @param size bytes
-   * @param sha256 hexadecimal
+   * @param size the size in bytes
+   * @param sha256 the hex-encoded hash
    */
   record Copied(long size, String sha256) {}
 
@@ -29,21 +29,22 @@ final class CheckedCopy {
   }
 
   /**
-   * As {@link #copy}, of a file of a backup.
+   * Copies a backed-up file and verifies its size and hash.
    *
-   * @throws WeirException CORRUPT_DATA_FILE when these are not the bytes that were backed up
+   * @throws WeirException CORRUPT_DATA_FILE if they do not match the manifest
    */
   static void copy(InputStream from, OutputStream to, Backup.File expected) throws IOException {
     Copied copied = copy(from, to);
     if (copied.size() != expected.size() || !copied.sha256().equals(expected.sha256())) {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
-          "The backup is damaged: " + expected.path() + " is not as it was written.",
-          "./weir backup --check lists what is damaged. Another backup may have the file whole.");
+          "The backup is damaged: " + expected.path() + " does not match its checksum.",
+          "List the damaged files with ./weir backup --check. Another backup may "
+              + "contain an intact copy.");
     }
   }
 
-  /** The hash of a small text. */
+  /** Returns the hex-encoded SHA-256 of the content. */
   static String sha256(byte[] content) {
     return HexFormat.of().formatHex(sha256().digest(content));
   }
@@ -52,7 +53,7 @@ final class CheckedCopy {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has it
+      throw new IllegalStateException(e); // every JDK provides SHA-256
     }
   }
 }

@@ -20,15 +20,17 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The right to change a place of backups, held by one process at a time: what one removes, another
- * could be about to name. It is an object that its holder writes again each minute; of one that is
- * older nobody is left.
+ * An exclusive lock on a backup location. Without it, one process could delete a file that another
+ * is about to reference. The lock is an object that the holder rewrites every minute; a lock that
+ * is no longer renewed is considered abandoned.
  */
 public final class PlaceLock implements AutoCloseable {
   private static final String KEY = "lock";
   private static final Duration RENEWED_EVERY = Duration.ofMinutes(1);
 
-  /** Longer than clocks of machines differ and a store may be away. */
+  /**
+   * The age at which a lock is abandoned. Exceeds the expected clock skew and object store outages.
+   */
   private static final Duration DEAD_AFTER = Duration.ofMinutes(10);
 
   private final ObjectStore store;
@@ -46,9 +48,9 @@ public final class PlaceLock implements AutoCloseable {
   }
 
   /**
-   * Takes it.
+   * Acquires the lock.
    *
-   * @throws WeirException ALREADY_EXISTS, naming who holds it
+   * @throws WeirException ALREADY_EXISTS, naming the holder, if the lock is held
    */
   public static PlaceLock take(BackupPlace place) throws IOException {
     ObjectStore store = place.store();
@@ -71,23 +73,23 @@ public final class PlaceLock implements AutoCloseable {
         return new PlaceLock(store, holder, store.put(KEY, holder, unchanged));
       }
     } catch (PreconditionFailedException another) {
-      // It was quicker; told below.
+      // Another process won the race; reported below.
     }
     throw new WeirException(
         ErrorCode.ALREADY_EXISTS,
-        "Another backup works in "
+        "Another backup is running in "
             + place
             + ": "
             + new String(store.readRange(KEY, 0, 1_000), StandardCharsets.UTF_8)
             + ".",
-        "Wait until it is done. If it was killed, try again ten minutes later.");
+        "Wait for it to finish. If it was killed, try again in ten minutes.");
   }
 
   private static String hostName() {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException withoutName) {
-      return "a machine without a name";
+      return "an unknown host";
     }
   }
 
@@ -95,7 +97,7 @@ public final class PlaceLock implements AutoCloseable {
     try {
       held = store.put(KEY, holder, PutCondition.ifMatch(held.etag()));
     } catch (IOException away) {
-      // The next time, then; a store that stays away ends the backup by itself.
+      // Retry at the next renewal. If the store stays unavailable, the backup itself fails.
     }
   }
 

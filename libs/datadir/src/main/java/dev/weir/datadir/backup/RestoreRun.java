@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Makes a data folder of a backup. Every byte is checked on the way. The file that says that the
- * folder is one of Weir's comes last, so that what was cut off is never opened. Used once.
+ * Restores a backup into a data directory, verifying every file. The {@code VERSION} file is
+ * written last, so an interrupted restore is never opened as a data directory. Single-use.
  */
 public final class RestoreRun {
   private static final String VERSION = "VERSION";
@@ -33,8 +33,8 @@ public final class RestoreRun {
   private final List<String> written = new ArrayList<>();
 
   /**
-   * @param folder an empty one
-   * @param objects where its tables go
+   * @param folder an empty data directory
+   * @param objects the store that receives the table files
    */
   public RestoreRun(BackupPlace place, Backup backup, DataFolder folder, ObjectStore objects) {
     this.place = place;
@@ -44,11 +44,11 @@ public final class RestoreRun {
   }
 
   /**
-   * Restores it.
+   * Restores the backup.
    *
-   * @param progress is told how many files and bytes have been written
-   * @throws WeirException CORRUPT_DATA_FILE when the backup is damaged; nothing of it stays in the
-   *     store of the tables
+   * @param progress receives the number of files and bytes written so far
+   * @throws WeirException CORRUPT_DATA_FILE if the backup is damaged; the table files already
+   *     written are deleted
    */
   public void run(BiConsumer<Long, Long> progress) throws IOException {
     long bytes = 0;
@@ -67,8 +67,8 @@ public final class RestoreRun {
       if (last == null) {
         throw new WeirException(
             ErrorCode.CORRUPT_DATA_FILE,
-            "The backup is damaged: it lists no file " + VERSION + ".",
-            "Use another backup; ./weir backup --list names them.");
+            "The backup is damaged: its manifest does not list the file " + VERSION + ".",
+            "Use another backup. List them with ./weir backup --list.");
       }
       restore(last);
     } catch (IOException | RuntimeException failure) {
@@ -78,7 +78,7 @@ public final class RestoreRun {
   }
 
   private void restore(Backup.File file) throws IOException {
-    String path = ObjectKeys.require(file.path()); // no way out of the folder
+    String path = ObjectKeys.require(file.path()); // rejects path traversal
     try (InputStream in = place.store().open(file.key(), 0)) {
       if (path.startsWith(BackupRun.OBJECTS)) {
         restoreObject(file, in);
@@ -93,7 +93,8 @@ public final class RestoreRun {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
           "The backup is damaged: " + file.path() + " is missing.",
-          "./weir backup --check lists what is damaged. Another backup may have the file.",
+          "List the damaged files with ./weir backup --check. Another backup may "
+              + "contain the file.",
           missing);
     }
   }
@@ -112,11 +113,12 @@ public final class RestoreRun {
     } catch (PreconditionFailedException taken) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          objects + " has tables already.",
-          "Give the tables another prefix, with WEIR_STORAGE_PREFIX.",
+          objects + " already contains tables.",
+          "Set WEIR_STORAGE_PREFIX to restore the tables under another prefix.",
           taken);
     }
-    // By its time the next backup knows that it has this file.
+    // Preserve the modification time, by which the next backup recognizes files it has already
+    // copied.
     Optional<Path> local = objects.localPath(key);
     if (local.isPresent()) {
       Files.setLastModifiedTime(local.get(), FileTime.fromMillis(file.modifiedEpochMillis()));

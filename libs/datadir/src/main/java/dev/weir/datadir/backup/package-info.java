@@ -1,4 +1,4 @@
-/** Backups of a data folder: made from a running Weir, kept in a folder or a bucket, restored. */
+/** Backs up the data directory of a running server to a directory or bucket, and restores it. */
 @NullMarked
 package dev.weir.datadir.backup;
 
