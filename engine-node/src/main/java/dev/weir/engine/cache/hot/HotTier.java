@@ -27,24 +27,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Columns that keep being read, in files of the SQL engine's own format on a disk of this machine,
- * up to a number of bytes, fewer while the disk is nearly full. A table is read from there by
- * statements that find all columns there that they may look at, and from its data files by all
- * others. Files are written beside the queries, one at a time, when {@link HotWish} says so; one of
- * a later snapshot from the one before where data files were only added. Thread-safe.
+ * Caches frequently read columns in DuckDB database files on local disk, up to a size limit that
+ * shrinks while the disk is nearly full. A statement uses the hot tier for a table only if all
+ * columns it may read are there; otherwise it reads the data files. Files are written in the
+ * background, one at a time, when {@link HotWish} finds it worthwhile. If a snapshot only appended
+ * data files, its file is built incrementally from that of an earlier snapshot. Thread-safe.
  */
 public final class HotTier implements HotTables, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HotTier.class);
 
-  /** Snapshots, and tables, of which something is remembered. */
+  /** Maximum number of snapshots, and of tables, that are tracked. */
   private static final int KNOWN_MAX = 1_000;
 
-  /** Tables that wait for being written. */
+  /** Maximum number of tables queued for writing. */
   private static final int WAITING_MAX = 64;
 
   private static final long SWEPT_EVERY_SECONDS = 60;
 
-  /** How long a file of a snapshot that is not its table's any more is kept unread. */
+  /** How long the file of a superseded snapshot is retained after its last read. */
   private static final long FORMER_KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final long CLOSED_WITHIN_SECONDS = 30;
@@ -59,10 +59,10 @@ public final class HotTier implements HotTables, AutoCloseable {
   private final HotShelf shelf = new HotShelf();
   private final Map<HotEntry.Key, HotWish> wishes = new Known<>();
 
-  /** The snapshot that a table had when it was read last. */
+  /** The current snapshot ID of each table as of its last read, by table UUID. */
   private final Map<String, Long> current = new Known<>();
 
-  /** Tables that are being written or wait for it. */
+  /** UUIDs of the tables that are queued or being written. */
   private final Set<String> waiting = new HashSet<>();
 
   private boolean closed;
@@ -74,7 +74,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     this.metrics = metrics;
   }
 
-  /** What was used last. */
+  /** A bounded map that evicts its least recently used entry. */
   private static final class Known<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1;
 
@@ -89,10 +89,10 @@ public final class HotTier implements HotTables, AutoCloseable {
   }
 
   /**
-   * One in which nothing is hot yet; what an earlier process left in its folder is deleted.
+   * Opens an empty hot tier, deleting any files that an earlier process left in the directory.
    *
-   * @param folder that the SQL engine may read and write
-   * @param sizes how much it may have; with no bytes nothing is ever hot
+   * @param folder a directory that DuckDB may read and write
+   * @param sizes the size limits; a limit of 0 disables the hot tier
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static HotTier open(
@@ -112,12 +112,12 @@ public final class HotTier implements HotTables, AutoCloseable {
     return tier;
   }
 
-  /** Bytes of its files. */
+  /** Returns the total size of the hot tier's files. */
   public synchronized long bytes() {
     return shelf.bytes();
   }
 
-  /** Tables of which columns are hot, each snapshot for itself. */
+  /** Returns the number of tables in the hot tier, counting each snapshot separately. */
   public synchronized int tables() {
     return shelf.size();
   }
@@ -144,7 +144,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     return null;
   }
 
-  /** What one statement holds. */
+  /** One statement's lease on an entry. */
   private final class Hold implements Lease {
     private final HotEntry entry;
 
@@ -175,7 +175,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     closeLater(shelf.leave(entry));
   }
 
-  /** Counts what it costs that a table is not hot, and sees to it that it is when that is due. */
+  /** Records the cost of a miss, and schedules a write once the accumulated cost justifies it. */
   private void miss(
       ResolvedTable table,
       @Nullable HotEntry entry,
@@ -216,7 +216,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     }
   }
 
-  /** Has a file written; {@code former} is left afterwards. */
+  /** Schedules a background write, after which {@code former} is released. */
   private void write(ResolvedTable table, Set<Integer> columns, @Nullable HotEntry former) {
     waiting.add(table.metadata().uuid());
     thread.execute(
@@ -224,7 +224,8 @@ public final class HotTier implements HotTables, AutoCloseable {
           try {
             writeNow(table, columns, former);
           } catch (IOException | RuntimeException e) {
-            // Queries go on as before. What was paid is forgotten, so that it is not tried at once.
+            // Queries are not affected. Reset the accumulated cost so that the write is not retried
+            // immediately.
             LOG.warn("hot.failed table=" + table.name(), e);
             forget(table);
           } finally {
@@ -300,10 +301,10 @@ public final class HotTier implements HotTables, AutoCloseable {
       gone = shelf.retireFormer(current, System.nanoTime() - FORMER_KEPT_NANOS);
     }
     gone.forEach(this::close);
-    boolean ignored = makeRoom(0); // others may have filled the disk
+    boolean ignored = makeRoom(0); // other processes may have filled the disk
   }
 
-  /** Closes files on the tier's own thread: a query has no time for that. */
+  /** Closes files on the background thread, to keep the I/O off the query's thread. */
   private void closeLater(List<HotEntry> gone) {
     if (!gone.isEmpty() && !closed) {
       thread.execute(() -> gone.forEach(this::close));
@@ -314,7 +315,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     try {
       entry.database().close();
     } catch (IOException e) {
-      // The limit is overstepped by this file until the next start, and queries go on.
+      // The hot tier exceeds its limit by this file until the next start; queries are not affected.
       LOG.warn("hot.close file=" + entry.database().file(), e);
     }
     synchronized (this) {
@@ -322,7 +323,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     }
   }
 
-  /** Stops what is being written. The files stay until the next start. */
+  /** Cancels any write in progress. The files stay on disk until the next start. */
   @Override
   public void close() {
     synchronized (this) {
@@ -332,7 +333,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     writer.cancel();
     try {
       if (!thread.awaitTermination(CLOSED_WITHIN_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("hot.close late");
+        LOG.warn("hot.close timed out");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

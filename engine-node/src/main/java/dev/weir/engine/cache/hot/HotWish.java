@@ -7,15 +7,18 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What statements have paid for not finding columns of one snapshot hot, and whether it is time to
- * make them hot: when they have paid as much as that takes. For one column this costs at most twice
- * of what knowing the future would (the ski-rental rule: Karlin and others, "Competitive snoopy
- * caching", 1988). What was paid counts half after an hour. Not thread-safe.
+ * Accumulates the cost that statements incur because columns of one snapshot are not in the hot
+ * tier, and decides when to load them: once that cost equals the cost of loading. For a single
+ * column this is at most twice the optimal cost (the ski-rental rule; Karlin et al., "Competitive
+ * snoopy caching", 1988). Accumulated cost decays with a half-life of one hour. Not thread-safe.
  */
 final class HotWish {
   private static final double HALF_LIFE_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** Columns that are nearly due come along: another file for them would cost more. */
+  /**
+   * Columns that have accumulated this fraction of their load cost are included, because rewriting
+   * the file for them later would cost more.
+   */
   private static final double NEARLY = 0.5;
 
   private final Map<Integer, Double> paid = new HashMap<>();
@@ -28,11 +31,12 @@ final class HotWish {
   }
 
   /**
-   * A statement has read columns the other way.
+   * Records that a statement read these columns from data files.
    *
-   * @param rows that it read
-   * @param checked those of them in files with deleted rows, which what is hot does not have
-   * @param costs of every column of the table
+   * @param rows the number of rows read
+   * @param checked how many of those rows are in files with deletes, which the hot tier has already
+   *     applied
+   * @param costs the cost profiles of all columns of the table
    */
   void missed(
       Set<Integer> columns,
@@ -42,7 +46,7 @@ final class HotWish {
       long nowNanos) {
     double left = Math.pow(0.5, (nowNanos - lastNanos) / HALF_LIFE_NANOS);
     lastNanos = nowNanos;
-    // A column may be dropped without another snapshot.
+    // A column can be dropped without a new snapshot.
     paid.keySet().retainAll(costs.keySet());
     paid.replaceAll((column, nanos) -> nanos * left);
     paidForTable = paidForTable * left + HotCosts.TABLE_SAVED;
@@ -52,7 +56,7 @@ final class HotWish {
     }
   }
 
-  /** Columns that are worth being written soon, whatever else is. */
+  /** Returns the columns worth including in the next write. */
   Set<Integer> nearlyDue(long rows, Map<Integer, HotCosts.Column> costs) {
     Set<Integer> columns = new HashSet<>();
     paid.forEach(
@@ -65,10 +69,10 @@ final class HotWish {
   }
 
   /**
-   * Whether enough was paid for a file with those columns.
+   * Returns whether the accumulated cost justifies writing a file with these columns.
    *
-   * @param rows that are to be written
-   * @param extra nanoseconds that it takes besides
+   * @param rows the number of rows to write
+   * @param extra any additional cost of the write, in nanoseconds
    */
   boolean isDue(
       Set<Integer> columns, long rows, Map<Integer, HotCosts.Column> costs, double extra) {
@@ -81,12 +85,12 @@ final class HotWish {
     return gain >= cost;
   }
 
-  /** There is no earlier snapshot that data files were only added to. */
+  /** Records that the snapshot is not a pure append to a snapshot in the hot tier. */
   void standAlone() {
     alone = true;
   }
 
-  /** Whether it has to be written from all data files. */
+  /** Returns whether the file must be built from all data files instead of incrementally. */
   boolean isAlone() {
     return alone;
   }

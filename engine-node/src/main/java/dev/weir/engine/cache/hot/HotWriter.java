@@ -20,11 +20,14 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Writes columns of a snapshot into a file. One thread at a time. */
+/** Writes columns of a snapshot to a hot tier file. Not thread-safe, except for {@link #cancel}. */
 final class HotWriter {
   private static final Duration FILES_WITHIN = Duration.ofMinutes(5);
 
-  /** Of the size of data files; measured: 0.6 to 2 times. */
+  /**
+   * Assumed size of a hot tier file relative to the Parquet data; measured values range from 0.6 to
+   * 2.
+   */
   private static final double GROWTH = 2;
 
   private final Path folder;
@@ -38,7 +41,7 @@ final class HotWriter {
     this.planner = planner;
   }
 
-  /** Whether a snapshot has all data files of an entry, and perhaps others. */
+  /** Returns whether the table's snapshot contains all data files of the entry. */
   boolean isAddedTo(ResolvedTable table, HotEntry former) {
     PlannedTable now = planner.plan(table, Expressions.alwaysTrue());
     return now.files().stream()
@@ -48,10 +51,12 @@ final class HotWriter {
   }
 
   /**
-   * Writes a file; null when there is no room for it.
+   * Writes a file. Returns null if there is not enough space.
    *
-   * @param former to whose file the other data files of the snapshot are added; null: there is none
-   * @param room told how many bytes it may take, says whether they are there
+   * @param former an entry whose file is copied and extended with the remaining data files; null to
+   *     write everything
+   * @param room receives the estimated size in bytes and returns whether that much space is
+   *     available
    */
   @Nullable HotEntry write(
       ResolvedTable table, Set<Integer> columns, @Nullable HotEntry former, LongPredicate room)
@@ -95,7 +100,7 @@ final class HotWriter {
     return (long) (GROWTH * width * rows);
   }
 
-  /** Has what is being written fail. From any thread. */
+  /** Cancels the write in progress. May be called from any thread. */
   void cancel() {
     filler.cancel();
   }

@@ -1,4 +1,4 @@
-/** Columns that keep being read, kept in the SQL engine's own format. */
+/** The hot tier: frequently read columns, cached locally in DuckDB's native format. */
 @NullMarked
 package dev.weir.engine.cache.hot;
 

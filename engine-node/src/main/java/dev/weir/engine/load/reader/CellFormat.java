@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The meaning that its number format gives to the number in a workbook cell. */
+/** The interpretation of a numeric workbook cell, as determined by its number format. */
 enum CellFormat {
   NUMBER,
   DATE,
@@ -20,16 +20,22 @@ enum CellFormat {
 
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** The 1900 date system has a 29 February 1900, so earlier days count from one day later. */
+  /**
+   * Excel's 1900 date system includes a nonexistent 29 February 1900, so earlier serial numbers are
+   * off by one day.
+   */
   private static final int FIRST_CORRECT_DAY = 61;
 
-  /** In a time format, fewer days are elapsed time and not a date in 1900. */
+  /** In a time format, a value below this many days is elapsed time, not a date in 1900. */
   private static final int ELAPSED_DAYS_MAX = 366;
 
-  /** 1 January 10000. A spreadsheet shows no date from there on. */
+  /** Serial number of 1 January 10000. Spreadsheets do not display larger values as dates. */
   private static final BigDecimal SERIAL_MAX = BigDecimal.valueOf(2_958_466);
 
-  /** Quoted and escaped literals, padding, colours, conditions and locales. */
+  /**
+   * Matches the parts of a format code to ignore: quoted and escaped literals, padding, colors,
+   * conditions and locales.
+   */
   private static final Pattern DECORATION =
       Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+\\])[^\\]]*\\]");
 
@@ -45,7 +51,7 @@ enum CellFormat {
     };
   }
 
-  /** A custom format, as {@code yyyy-mm-dd}. */
+  /** Classifies a custom format code, such as {@code yyyy-mm-dd}. */
   static CellFormat ofCode(String code) {
     String letters = DECORATION.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
     if (letters.contains("[")) {
@@ -61,12 +67,12 @@ enum CellFormat {
     return letters.contains("m") ? DATE : NUMBER;
   }
 
-  /** Whether the number is a plain number in this format. */
+  /** Returns whether the value is displayed as a plain number in this format. */
   boolean isNumber(BigDecimal number) {
     return this == NUMBER || number.abs().compareTo(SERIAL_MAX) >= 0;
   }
 
-  /** The value as a plain number, in ISO 8601, or as {@code hours:minutes:seconds}. */
+  /** Formats the value as a plain number, in ISO 8601, or as {@code hours:minutes:seconds}. */
   String render(BigDecimal number, boolean date1904) {
     if (isNumber(number)) {
       BigDecimal bare = number.stripTrailingZeros();

@@ -16,21 +16,24 @@ import java.util.Optional;
 import java.util.Set;
 import org.mozilla.universalchardet.UniversalDetector;
 
-/** The character sets of files: by the names that people give them, and by their bytes. */
+/** Resolves character sets by name and detects them from a file's bytes. */
 final class Charsets {
-  /** What Windows writes in Western Europe and America; Latin-1 is a part of it. */
+  /** The Windows default in Western Europe and the Americas; a superset of printable Latin-1. */
   static final Charset WESTERN = Charset.forName("windows-1252");
 
-  /** Of scripts whose letters all have two bytes, so that a few of them are a proof. */
+  /** Multi-byte character sets, which can be detected reliably from a few characters. */
   private static final Set<String> EAST_ASIAN =
       Set.of("SHIFT_JIS", "EUC-JP", "GB18030", "BIG5", "EUC-KR", "EUC-TW", "ISO-2022-JP");
 
-  /** Share of letters beyond ASCII in words that have any: less where Latin letters are used. */
+  /**
+   * Text is considered non-Latin if, in words with non-ASCII bytes, more than this fraction of the
+   * bytes is non-ASCII.
+   */
   private static final double FOREIGN_SHARE = 0.7;
 
   private static final int FOREIGN_FEW = 4;
 
-  /** In UTF-16, one byte of so many is zero at least. */
+  /** Text is considered UTF-16 only if more than one in this many bytes is zero. */
   private static final int WIDE_SHARE = 20;
 
   private static final char REPLACEMENT = '\ufffd';
@@ -38,8 +41,8 @@ final class Charsets {
   private Charsets() {}
 
   /**
-   * The character set that somebody calls {@code name}: {@code latin-1}, {@code ansi}, {@code sjis}
-   * and every name that Java knows.
+   * Resolves a user-supplied name: {@code latin-1}, {@code ansi}, {@code sjis} or any name that
+   * Java supports.
    *
    * @throws WeirException BAD_REQUEST
    */
@@ -61,18 +64,18 @@ final class Charsets {
     } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "no character set " + name,
-          "Some names: utf-8, utf-16, windows-1252, iso-8859-2, shift_jis, gb18030.",
+          "unknown character set " + name,
+          "Use a name such as utf-8, utf-16, windows-1252, iso-8859-2, shift_jis or " + "gb18030.",
           unknown);
     }
   }
 
-  /** What Japanese Windows writes: Shift_JIS and some characters more. */
+  /** Returns the Japanese Windows code page, a superset of Shift_JIS. */
   private static Charset japanese() {
     return Charset.forName("windows-31j");
   }
 
-  /** The character set that the bytes at the start of a file mark, or that only they can be. */
+  /** Detects the character set from a byte order mark, or from the zero bytes of UTF-16. */
   static Optional<Charset> marked(byte[] start) {
     int first = start.length > 0 ? start[0] & 0xff : 0;
     int second = start.length > 1 ? start[1] & 0xff : 0;
@@ -85,7 +88,10 @@ final class Charsets {
     return utf16WithoutMark(start);
   }
 
-  /** Letters, digits and line ends have a zero byte on one side, and always on the same one. */
+  /**
+   * Detects UTF-16 without a byte order mark: ASCII characters have a zero byte, always at even or
+   * always at odd offsets.
+   */
   private static Optional<Charset> utf16WithoutMark(byte[] start) {
     int[] zeros = new int[2];
     for (int i = 0; i < start.length; i++) {
@@ -93,7 +99,7 @@ final class Charsets {
         zeros[i % 2]++;
       }
     }
-    // Letters of Latin and Cyrillic, or at least delimiters and line ends.
+    // Even in non-Latin text, delimiters and line breaks supply enough zero bytes.
     boolean enough = zeros[0] + zeros[1] > Math.max(1, start.length / WIDE_SHARE);
     if (!enough || zeros[0] > 0 == zeros[1] > 0) {
       return Optional.empty();
@@ -106,9 +112,10 @@ final class Charsets {
   }
 
   /**
-   * The most probable character set of a text that is no UTF-8. A guess: whoever uses it says so.
+   * Guesses the character set of text that is not valid UTF-8. The caller must tell the user that
+   * it is a guess.
    *
-   * @throws WeirException BAD_INPUT_FILE when there is no good one
+   * @throws WeirException BAD_INPUT_FILE if there is no reliable guess
    */
   static Charset guess(byte[] bytes) {
     if (isDamagedUtf8(bytes)) {
@@ -129,14 +136,17 @@ final class Charsets {
     if (found.equals(WESTERN)) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the file does not say its character set, and has too few letters to find it out",
-          "Nothing was loaded. Say the encoding, as gb18030, euc-kr or windows-1251; or save the"
-              + " file as UTF-8.");
+          "the file does not declare its character set and has too little text to " + "detect it",
+          "Nothing was loaded. Specify the encoding, such as gb18030, euc-kr or "
+              + "windows-1251, or save the file as UTF-8.");
     }
     return found;
   }
 
-  /** Letters of several bytes that are right are no chance; a few wrong bytes among them are. */
+  /**
+   * Returns whether valid multi-byte sequences outnumber invalid ones, which is unlikely unless the
+   * text is UTF-8.
+   */
   private static boolean isDamagedUtf8(byte[] bytes) {
     int right = 0;
     int wrong = 0;
@@ -149,7 +159,10 @@ final class Charsets {
     return right > wrong;
   }
 
-  /** Whether the words that have letters beyond ASCII have hardly any others. */
+  /**
+   * Returns whether the words that contain non-ASCII bytes consist mostly of them, as in non-Latin
+   * scripts.
+   */
   private static boolean isForeign(byte[] bytes) {
     int foreign = 0;
     int latin = 0;
@@ -170,7 +183,10 @@ final class Charsets {
     return foreign >= FOREIGN_FEW && foreign > FOREIGN_SHARE * (foreign + latin);
   }
 
-  /** Whether the bytes can be lines of text: where a line end has a zero byte, they need one. */
+  /**
+   * Returns false if the character set encodes a line break with a zero byte but the input has no
+   * zero byte.
+   */
   static boolean canHaveLines(Charset charset, byte[] bytes) {
     return bytes.length == 0 || !hasZero("\n".getBytes(charset)) || hasZero(bytes);
   }
@@ -184,7 +200,7 @@ final class Charsets {
     return false;
   }
 
-  /** Whether the first bytes are text of that character set. */
+  /** Returns whether the first {@code length} bytes are valid in the character set. */
   static boolean canDecode(Charset charset, byte[] bytes, int length) {
     CharsetDecoder decoder = charset.newDecoder();
     ByteBuffer in = ByteBuffer.wrap(bytes, 0, length);
@@ -201,7 +217,7 @@ final class Charsets {
     }
   }
 
-  /** How many bytes there are before a character of UTF-8 that is cut at the end. */
+  /** Returns the length of the bytes without a truncated UTF-8 sequence at the end. */
   static int lastWhole(byte[] bytes) {
     int start = bytes.length - 1;
     while (start > 0 && start > bytes.length - 4 && (bytes[start] & 0xc0) == 0x80) {
@@ -212,7 +228,7 @@ final class Charsets {
     return start >= 0 && start + needed > bytes.length ? start : bytes.length;
   }
 
-  /** Whether the bytes are no text at all. */
+  /** Returns whether the bytes look like binary data rather than text. */
   static boolean isBinary(byte[] start) {
     int controls = 0;
     for (byte one : start) {

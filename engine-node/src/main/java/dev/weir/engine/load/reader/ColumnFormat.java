@@ -17,14 +17,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the values of one column are read.
+ * Describes how the values of one column are parsed.
  *
- * @param type SQL type of the column, as {@code DECIMAL(12,2)}
- * @param decimal sign of its numbers
- * @param order of its dates
- * @param pattern of its dates and times when one was said; null: any usual one
- * @param zone of timestamps without an offset, and of a TIMESTAMP column; null: UTC
- * @param base64 whether its bytes are written in Base64; otherwise as text
+ * @param type the column's SQL type, such as {@code DECIMAL(12,2)}
+ * @param decimal the decimal separator
+ * @param order the order of day, month and year in dates
+ * @param pattern the user-specified date and time format; null to accept the common formats
+ * @param zone the time zone of timestamps without an offset, and of a TIMESTAMP column; null for
+ *     UTC
+ * @param base64 whether binary values are Base64-encoded rather than plain text
  */
 public record ColumnFormat(
     String type,
@@ -33,7 +34,7 @@ public record ColumnFormat(
     @Nullable DatePattern pattern,
     @Nullable ZoneId zone,
     boolean base64) {
-  /** A whole number that is shorter fits every type of them. */
+  /** An integer with fewer characters than this fits every integer type. */
   private static final int SHORT_LENGTH = 10;
 
   private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1", "on");
@@ -41,27 +42,27 @@ public record ColumnFormat(
   private static final Set<String> SPECIAL =
       Set.of("nan", "inf", "-inf", "+inf", "infinity", "-infinity", "+infinity");
 
-  /** The type without what is in brackets; lists have none of their own. */
+  /** Returns the type name without its parameters, or an empty string for a list type. */
   String family() {
     int bracket = type.indexOf('(');
     return type.endsWith("]") ? "" : bracket < 0 ? type : type.substring(0, bracket);
   }
 
-  /** Whether blanks around a value belong to it. */
+  /** Returns whether whitespace around a value is significant. */
   boolean isText() {
     return type.equals("VARCHAR") || (type.equals("BLOB") && !base64);
   }
 
-  /** Whether an empty value in quotes is one, and not missing. */
+  /** Returns whether a quoted empty string is a value rather than NULL. */
   boolean keepsEmpty() {
     return type.equals("VARCHAR") || type.equals("BLOB");
   }
 
   /**
-   * The value as the SQL engine casts it to the type without loss.
+   * Normalizes a value to a string that DuckDB casts to the type without loss.
    *
-   * @param text without blanks around it, not empty
-   * @return null when it is no such value
+   * @param text a stripped, non-empty value
+   * @return null if the value is invalid for the type
    */
   @Nullable String read(String text) {
     return switch (family()) {
@@ -79,7 +80,7 @@ public record ColumnFormat(
     };
   }
 
-  /** Whether the text can be bytes in Base64. */
+  /** Returns whether the string could be Base64. */
   static boolean isBase64(String text) {
     int length = text.length();
     if (length % 4 != 0) {
@@ -95,7 +96,10 @@ public record ColumnFormat(
     return true;
   }
 
-  /** As the SQL engine writes bytes: {@code \\x0A}. */
+  /**
+   * Converts Base64 to DuckDB's BLOB notation, such as {@code \\x0A}. Returns null if the input is
+   * invalid.
+   */
   private static @Nullable String bytes(String text) {
     try {
       return HexFormat.of().withPrefix("\\x").formatHex(Base64.getDecoder().decode(text));
@@ -104,7 +108,7 @@ public record ColumnFormat(
     }
   }
 
-  /** Whether the text stands for no number, or one without an end. */
+  /** Returns whether the string denotes NaN or infinity. */
   static boolean isSpecialNumber(String text) {
     return text.length() < 10 && SPECIAL.contains(text.toLowerCase(Locale.ROOT));
   }
@@ -210,7 +214,7 @@ public record ColumnFormat(
   }
 
   private static String iso(LocalDate date) {
-    // Years beyond 9999 have a sign in ISO 8601, which the SQL engine does not know.
+    // ISO 8601 prefixes years after 9999 with a sign, which DuckDB does not accept.
     String text = date.toString();
     return text.startsWith("+") ? text.substring(1) : text;
   }

@@ -10,16 +10,24 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What the values of one column can be. Every value is looked at, so that a late one counts. */
+/**
+ * Profiles the values of one column to infer its type. Every value is examined, not just a sample.
+ */
 final class ColumnStudy {
-  /** A few misfits in a column of numbers are faults or marks of missing values. */
+  /**
+   * A type stays a candidate despite this many mismatches (plus a share of the rows): they are
+   * likely errors or null markers.
+   */
   private static final int MISFITS_FEW = 3;
 
   private static final Reading[] READINGS = Reading.values();
 
   private static final int MISFITS_SHARE = 50;
 
-  /** Distinct values of no type that a column may repeat without ceasing to be typed. */
+  /**
+   * Maximum number of distinct non-typed strings that may repeat in a column without ruling out its
+   * type.
+   */
   private static final int WORDS_MAX = 5;
 
   private static final int PLACEHOLDER_LENGTH_MAX = 30;
@@ -32,7 +40,7 @@ final class ColumnStudy {
   private static final int LONG_DIGITS = 18;
   private static final int DECIMAL_DIGITS = 38;
 
-  /** Something that the values may be, in the order of preference. */
+  /** A candidate interpretation of the values, in order of preference. */
   enum Reading {
     TRUTH,
     POINT,
@@ -49,7 +57,7 @@ final class ColumnStudy {
 
   /** How the file stores a value. */
   enum Stored {
-    /** As text that may stand for any type. */
+    /** As text that may represent any type. */
     UNTYPED,
     NUMBER,
     /** As a JSON string, which is text even if it looks like a number. */
@@ -58,10 +66,10 @@ final class ColumnStudy {
     JSON
   }
 
-  /** A value and its line. */
+  /** A value and its line number. */
   record Place(long line, String value) {}
 
-  /** What speaks against a reading. */
+  /** The values that do not match an interpretation: their count and the first of them. */
   static final class Misfits {
     private long count;
     private @Nullable Place first;
@@ -77,10 +85,15 @@ final class ColumnStudy {
   private final Map<Reading, Misfits> open = new EnumMap<>(Reading.class);
   private final @Nullable DatePattern pattern;
 
-  /** All that is left but for the decimal sign; null: several readings are. */
+  /**
+   * The only remaining interpretation, ignoring the decimal separator; null while several remain.
+   */
   private @Nullable Reading settled;
 
-  /** The first distinct values that fit no reading. They are not counted as misfits of one. */
+  /**
+   * The first distinct values that match no interpretation. They are counted separately from the
+   * mismatches.
+   */
   private final Map<String, Place> words = new LinkedHashMap<>();
 
   private final UnitStudy units = new UnitStudy();
@@ -106,7 +119,7 @@ final class ColumnStudy {
   private @Nullable Place twoDays;
 
   /**
-   * @param pattern of dates when one was said; null: any usual one
+   * @param pattern the user-specified date format; null to accept the common formats
    */
   ColumnStudy(@Nullable DatePattern pattern) {
     this.pattern = pattern;
@@ -119,7 +132,7 @@ final class ColumnStudy {
   }
 
   /**
-   * @param value without blanks around it, not empty
+   * @param value a stripped, non-empty value
    */
   void add(long line, String value, Stored stored) {
     if (count++ == 0) {
@@ -195,7 +208,10 @@ final class ColumnStudy {
     }
   }
 
-  /** Whether a value is one of those that most columns of that reading have nothing but. */
+  /**
+   * Fast path: returns whether the value has the most common form for the interpretation and adds
+   * no information.
+   */
   private boolean isUsual(Reading reading, String value) {
     if (reading.isNumber()) {
       return IsoText.isWhole(value);
@@ -211,7 +227,10 @@ final class ColumnStudy {
         || isTruth(value);
   }
 
-  /** Whether the value may stand for a missing value: a short text without digits, or an error. */
+  /**
+   * Returns whether the value could be a null marker: a short string without digits, or a
+   * spreadsheet error such as {@code #N/A}.
+   */
   static boolean isPlaceholder(String value) {
     return value.length() <= PLACEHOLDER_LENGTH_MAX
         && value.indexOf(',') < 0
@@ -279,22 +298,27 @@ final class ColumnStudy {
     return count;
   }
 
-  /** Whether there are lists or objects of JSON. */
+  /** Returns whether any value is a JSON array or object. */
   boolean isNested() {
     return isNested;
   }
 
-  /** Whether every value can be bytes in Base64, as results are exported. */
+  /**
+   * Returns whether every value could be Base64, the encoding of binary values in exported results.
+   */
   boolean isBase64() {
     return isBase64 && count > 0;
   }
 
-  /** Whether every value fits. */
+  /** Returns whether the column has values and all of them match the interpretation. */
   boolean fits(Reading reading) {
     return count > 0 && misfits(reading) == 0;
   }
 
-  /** The first value that does not fit; null when all do, or too many do not. */
+  /**
+   * Returns the first mismatching value; null if all values match or the interpretation was ruled
+   * out.
+   */
   @Nullable Place misfit(Reading reading) {
     Misfits misfits = open.get(reading);
     if (misfits == null) {
@@ -306,24 +330,27 @@ final class ColumnStudy {
         : word;
   }
 
-  /** How many values do not fit; the greatest number when too many do not. */
+  /**
+   * Returns the number of mismatching values, or {@code Long.MAX_VALUE} if the interpretation was
+   * ruled out.
+   */
   long misfits(Reading reading) {
     Misfits misfits = open.get(reading);
     return misfits == null ? Long.MAX_VALUE : misfits.count + wordCount;
   }
 
-  /** Whether so few values do not fit that their rows are probably faulty. */
+  /** Returns whether so few values mismatch that their rows are probably faulty. */
   boolean hasFewMisfits(Reading reading) {
     long misfits = misfits(reading);
     return misfits <= MISFITS_FEW + count / MISFITS_SHARE && misfits * 2 < count;
   }
 
-  /** Whether every value that does not fit may stand for a missing value. */
+  /** Returns whether every mismatching value could be a null marker. */
   boolean hasOnlyPlaceholders(Reading reading) {
     return misfits(reading) == wordCount && words().size() == words.size();
   }
 
-  /** The first distinct values that may stand for a missing value. */
+  /** Returns the first distinct values that could be null markers. */
   List<String> words() {
     return words.keySet().stream().filter(ColumnStudy::isPlaceholder).toList();
   }
@@ -336,7 +363,10 @@ final class ColumnStudy {
     return first;
   }
 
-  /** What most of the values are: the reading with the fewest misfits; null: nothing but text. */
+  /**
+   * Returns the allowed interpretation with the fewest mismatches, or null if none matches most
+   * values.
+   */
   @Nullable Reading best(Function<Reading, Boolean> allowed) {
     Reading best = null;
     for (Map.Entry<Reading, Misfits> each : open.entrySet()) {
@@ -348,7 +378,7 @@ final class ColumnStudy {
     return best;
   }
 
-  /** Whether the reading fits most values, apart from the common spellings of a missing value. */
+  /** Returns whether the interpretation matches most values, ignoring common null markers. */
   private boolean isPrevalent(Reading reading) {
     long misfits = misfits(reading);
     boolean markers =
@@ -364,7 +394,7 @@ final class ColumnStudy {
     return units.first();
   }
 
-  /** A JSON string that looks like a number or a boolean. */
+  /** Returns the first JSON string that looks like a number or a boolean, or null. */
   @Nullable Place quotedNumber() {
     return quotedNumber;
   }
@@ -373,12 +403,12 @@ final class ColumnStudy {
     return hasStoredNumbers;
   }
 
-  /** Whether any timestamp has an offset, including that of UTC. */
+  /** Returns whether any timestamp has an offset, including a zero offset. */
   boolean hasZone() {
     return hasZone;
   }
 
-  /** A timestamp with an offset other than that of UTC. */
+  /** Returns the first timestamp with a nonzero UTC offset, or null. */
   @Nullable Place withOffset() {
     return withOffset;
   }
@@ -387,23 +417,29 @@ final class ColumnStudy {
     return withoutOffset;
   }
 
-  /** A number with zeros in front, which only text keeps. */
+  /** Returns the first number with leading zeros, which only a string column preserves, or null. */
   @Nullable Place code() {
     return code;
   }
 
-  /** A value that is another number with a decimal comma than with a point. */
+  /**
+   * Returns the first value that differs depending on whether the decimal separator is a point or a
+   * comma, or null.
+   */
   @Nullable Place twoNumbers() {
     return twoNumbers;
   }
 
-  /** A value that is another date when the month comes first. */
+  /**
+   * Returns the first date that differs depending on whether the day or the month comes first, or
+   * null.
+   */
   @Nullable Place twoDays() {
     return twoDays;
   }
 
   /**
-   * The SQL type for values of that reading in a new table.
+   * Returns the SQL type for this interpretation in a new table.
    *
    * @param zoned whether the time zone of timestamps without an offset is known
    */

@@ -8,11 +8,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits delimited text into rows. Unlike the reader of the SQL engine it takes every kind of line
- * end, also mixed ones, knows the line of each row, and goes on behind a row that is broken.
+ * Splits delimited text into rows. Unlike DuckDB's reader, it accepts all line endings, even mixed,
+ * tracks the line number of each row, and continues after a malformed row.
  */
 final class CsvParser implements Rows {
-  /** Characters of one row; a row beyond it is probably a quote that is never closed. */
+  /** Maximum characters per row. A longer row is probably caused by an unclosed quote. */
   static final int ROW_LENGTH_MAX = 32 << 20;
 
   private static final int BUFFER_LENGTH = 1 << 16;
@@ -69,14 +69,14 @@ final class CsvParser implements Rows {
     return read();
   }
 
-  /** Leaves out lines at the start of the text, whatever is in them. */
+  /** Skips lines at the start of the input without parsing them. */
   void skipLines(long count) throws IOException {
     for (long i = 0; i < count && peek() != END; i++) {
       skipLine(read());
     }
   }
 
-  /** Reads a value that begins with {@code c}; answers what follows it. */
+  /** Reads a value that starts with {@code first} and returns the character after it. */
   private int field(int first) throws IOException {
     int c = first;
     int start = length;
@@ -90,7 +90,7 @@ final class CsvParser implements Rows {
         c = read();
       }
       if (!isEndOfValue(c)) {
-        fault = fault == null ? "there is text behind a closing quote" : fault;
+        fault = fault == null ? "unexpected text after a closing quote" : fault;
       }
     }
     while (!isEndOfValue(c)) {
@@ -105,7 +105,7 @@ final class CsvParser implements Rows {
     return c;
   }
 
-  /** Takes what is in the buffer and cannot end a value, without looking at each twice. */
+  /** Bulk-copies buffered characters up to the next possible delimiter or line break. */
   private void appendPlain() {
     int from = position;
     while (position < limit) {
@@ -150,7 +150,7 @@ final class CsvParser implements Rows {
     return c == END || c == '\n' || c == '\r' || c == delimiterStart && isDelimiter();
   }
 
-  /** Whether the rest of the delimiter follows its first character; then it is taken. */
+  /** Returns whether the rest of the delimiter follows the character just read. */
   private boolean isDelimiter() throws IOException {
     String delimiter = syntax.delimiter();
     if (delimiter.length() == 1) {
@@ -207,7 +207,8 @@ final class CsvParser implements Rows {
                 + " has more than "
                 + ROW_LENGTH_MAX
                 + " characters",
-            "Nothing was loaded. Is a quote in it never closed, or is this no text?");
+            "Nothing was loaded. Check the row for an unclosed quote, and check that "
+                + "the file is a text file.");
       }
       text = Arrays.copyOf(text, Math.max(text.length * 2, length + more));
     }
@@ -221,7 +222,7 @@ final class CsvParser implements Rows {
     return position < limit || fill() ? buffer[position] : END;
   }
 
-  /** Reads more behind what is left; false when there is nothing left at all. */
+  /** Refills the buffer, keeping its unread characters. Returns false at the end of the input. */
   private boolean fill() throws IOException {
     int left = limit - position;
     System.arraycopy(buffer, position, buffer, 0, left);

@@ -1,13 +1,14 @@
 package dev.weir.engine.load.reader;
 
 /**
- * How delimited text marks its values.
+ * The dialect of a delimited text file.
  *
- * @param delimiter between values; one character or more
- * @param quote that encloses a value
- * @param escape that stands before a quote inside of a quoted value; the quote itself when doubled
- * @param comment lines that begin with it are no rows; 0: none
- * @param padded blanks around values are not part of them
+ * @param delimiter the value separator, of one or more characters
+ * @param quote the character that encloses a value
+ * @param escape the character that escapes a quote inside a quoted value; equal to {@code quote} if
+ *     quotes are doubled
+ * @param comment the character that starts a comment line; 0 for none
+ * @param padded whether whitespace around values is ignored
  */
 public record CsvSyntax(String delimiter, char quote, char escape, char comment, boolean padded) {
   static final CsvSyntax USUAL = new CsvSyntax(",", '"', '"', (char) 0, false);

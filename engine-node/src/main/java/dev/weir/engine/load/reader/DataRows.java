@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over the rows of data of a file: without the header, blank and drawn lines, and the rows
- * that the options leave out. Not thread-safe.
+ * A cursor over the data rows of a file. Skips the header, blank lines, separator lines and the
+ * rows excluded by the options. Not thread-safe.
  */
 final class DataRows implements Closeable {
-  /** Skipped rows of totals whose lines are reported. */
+  /** Maximum number of skipped totals rows whose line numbers are reported. */
   private static final int TOTALS_LISTED_MAX = 10;
 
   private final Rows rows;
@@ -32,12 +32,12 @@ final class DataRows implements Closeable {
     this.end = end;
   }
 
-  /** The current row. */
+  /** Returns the current row. */
   Rows row() {
     return rows;
   }
 
-  /** Advances to the next row of data; false at the end. */
+  /** Advances to the next data row. Returns false at the end. */
   boolean next() throws IOException {
     while (position < end && nextFilled()) {
       if (position <= options.skipAfterHeader()) {
@@ -67,7 +67,7 @@ final class DataRows implements Closeable {
     return false;
   }
 
-  /** Consumes and counts the rows that remain, up to {@code countMax}. */
+  /** Consumes and counts the remaining rows, up to {@code countMax}. */
   long countRemaining(long countMax) throws IOException {
     long count = 0;
     while (count < countMax && position < end && nextFilled()) {
@@ -76,7 +76,9 @@ final class DataRows implements Closeable {
     return count;
   }
 
-  /** Why the current row does not fit the header; null if it fits. */
+  /**
+   * Returns why the current row is malformed or does not match the header, or null if it is valid.
+   */
   @Nullable String fault() {
     if (rows.fault() != null) {
       return rows.fault();
@@ -94,8 +96,8 @@ final class DataRows implements Closeable {
   }
 
   /**
-   * A value for a column that is not text: without blanks around it, and with the decimal sign of
-   * the options if the file stores it as a number.
+   * Returns a value for a non-string column: stripped and, if the file stores it as a number, with
+   * the configured decimal separator.
    */
   String bare(int index) {
     String value = rows.value(index).strip();
@@ -103,7 +105,7 @@ final class DataRows implements Closeable {
     return comma && rows.isNumber(index) ? value.replace('.', ',') : value;
   }
 
-  /** Describes the rows of totals that were skipped so far; null if there are none. */
+  /** Describes the totals rows skipped so far; null if there are none. */
   @Nullable String describeSkippedTotals() {
     if (totalsCount == 0) {
       return null;

@@ -1,6 +1,6 @@
 package dev.weir.engine.load.reader;
 
-/** In which order a date has its parts. */
+/** The order of year, month and day in a date. */
 public enum DateOrder {
   YMD,
   DMY,

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A format of dates and times in the letters of strptime: {@code %d.%m.%Y %H:%M}. */
+/** Date and time formats in strptime notation, such as {@code %d.%m.%Y %H:%M}. */
 public record DatePattern(List<DateTimeFormatter> formatters) {
 
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS", Locale.ROOT);
 
   /**
-   * @param texts formats, of which a value has one
-   * @throws WeirException BAD_REQUEST for a letter that is not known
+   * @param texts alternative formats, tried in order
+   * @throws WeirException BAD_REQUEST for an unknown format specifier
    */
   static DatePattern of(List<String> texts) {
     return new DatePattern(texts.stream().map(DatePattern::formatter).toList());
@@ -66,12 +66,16 @@ public record DatePattern(List<DateTimeFormatter> formatters) {
       default ->
           throw new WeirException(
               ErrorCode.BAD_REQUEST,
-              "the format " + text + " has %" + letter + ", which is not known",
-              "Letters: %Y %y %m %b %B %d %H %I %M %S %f %p %z; or say dmy, mdy or ymd.");
+              "the date format " + text + " has the unknown specifier %" + letter,
+              "Use the specifiers %Y %y %m %b %B %d %H %I %M %S %f %p %z, or specify "
+                  + "dmy, mdy or ymd.");
     }
   }
 
-  /** What {@code value} means in the first format that it has, or as ISO 8601; null: nothing. */
+  /**
+   * Parses {@code value} with the first matching format, or else as ISO 8601. Returns null if it is
+   * invalid.
+   */
   @Nullable Moment parse(String value) {
     for (DateTimeFormatter formatter : formatters) {
       ParsePosition end = new ParsePosition(0);

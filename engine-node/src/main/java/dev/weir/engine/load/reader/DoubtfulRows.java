@@ -12,27 +12,27 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows that probably are not data: totals, a line of units, a footer. They are loaded,
- * with a warning that names the option that leaves them out. Not thread-safe.
+ * Detects rows that are probably not data: totals, a line of units, a footer. Such rows are loaded,
+ * with a warning that names the option to exclude them. Not thread-safe.
  */
 final class DoubtfulRows {
-  /** Warnings about rows of totals; the option applies to all such rows. */
+  /** Maximum number of warnings about totals rows; the suggested option applies to all of them. */
   private static final int TOTALS_MAX = 3;
 
-  /** The last row of a longer file is not compared with the rows above it. */
+  /** In a file with more rows than this, the last row is not compared with the column sums. */
   private static final int COMPARED_ROWS_MAX = 20_000;
 
-  /** In fewer rows a sum is often a coincidence, as in 10, 20, 30. */
+  /** With fewer addends a matching sum is often a coincidence, as in 10, 20, 30. */
   private static final int ADDENDS_MIN = 3;
 
   private static final double SUM_TOLERANCE = 1e-9;
 
   /**
-   * A doubtful row.
+   * A row that is probably not data.
    *
-   * @param text its label or its values
-   * @param kind as in "looks like a row of totals"
-   * @param option that leaves it out, with {@code value}
+   * @param text the row's label or values
+   * @param kind completes "looks like …", for example "a row of totals"
+   * @param option the option that excludes the row when set to {@code value}
    */
   record Doubt(long line, String text, String kind, FileOption option, String value) {
     String advice(FileOption.Tool tool) {
@@ -43,7 +43,7 @@ final class DoubtfulRows {
   private final TextOptions options;
   private final Map<Long, Doubt> doubts = new TreeMap<>();
 
-  /** Of each column, over all rows but the last. */
+  /** Per-column statistics over all rows except the last. */
   private final double[] sums;
 
   private final int[] addends;
@@ -60,7 +60,7 @@ final class DoubtfulRows {
     this.texts = new int[width];
   }
 
-  /** Examines the next row of data, which has a value for each column. */
+  /** Examines the next data row, which must have a value for each column. */
   void add(Rows row) {
     count++;
     String label = options.skipTotals() == null ? TotalsLabel.of(row) : null;
@@ -91,7 +91,7 @@ final class DoubtfulRows {
     }
   }
 
-  /** Examines the first and the last row, after all rows were added. */
+  /** Examines the first and last rows. Call after adding all rows. */
   void finish() {
     SampleRow end = last;
     if (end != null && count > 1) {
@@ -118,12 +118,14 @@ final class DoubtfulRows {
     return new Doubt(row.line(), text, kind, option, Integer.toString(rows));
   }
 
-  /** Whether each number of the row is the sum of its column, whatever the label is. */
+  /**
+   * Returns whether each number in the row is the sum of its column, regardless of the row's label.
+   */
   private boolean isSum(SampleRow row) {
     if (row.values().stream().anyMatch(Moment::isMoment)) {
       return false;
     }
-    // A row of data has its key in the first column, so an empty cell there is evidence too.
+    // Data rows usually have a key in the first column, so an empty first cell is further evidence.
     int addendsMin = row.values().getFirst().isEmpty() ? 2 : ADDENDS_MIN;
     boolean found = false;
     for (int i = 0; i < sums.length; i++) {
@@ -138,7 +140,7 @@ final class DoubtfulRows {
     return found;
   }
 
-  /** Whether the row alone has nothing but a sentence in its first column. */
+  /** Returns whether this is the only row whose sole value is text in the first column. */
   private boolean isFooter(SampleRow row) {
     String text = row.values().getFirst();
     return !hasSparseRows
@@ -148,7 +150,7 @@ final class DoubtfulRows {
         && (addends[0] > 0 ? !text.isEmpty() : text.split("\\s+", -1).length > 2);
   }
 
-  /** Whether the row has no number, and text above a column of numbers. */
+  /** Returns whether the row has no typed values, and has text above a numeric column. */
   private boolean isUnits(SampleRow row) {
     if (row.values().stream().anyMatch(Heading::isTyped)) {
       return false;

@@ -7,11 +7,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the clear values of a file tell about the others: whoever writes 12,50 in one column does
- * not write 1.234 for a fraction in the next.
+ * The number and date conventions shown by a file's unambiguous values, used to resolve the
+ * ambiguous ones. A file with 12,50 in one column does not use 1.234 for a fraction in the next.
  *
- * @param decimal sign of numbers; null: the file does not tell
- * @param order of dates; null: the file does not tell
+ * @param decimal the decimal separator; null if unknown
+ * @param order the date order; null if unknown
  */
 record Evidence(@Nullable Character decimal, @Nullable DateOrder order) {
 
@@ -27,7 +27,9 @@ record Evidence(@Nullable Character decimal, @Nullable DateOrder order) {
         dmy == mdy ? null : dmy ? DateOrder.DMY : DateOrder.MDY);
   }
 
-  /** The evidence of several files, as far as none contradicts another. */
+  /**
+   * Merges the conventions of several files. A convention on which they disagree becomes unknown.
+   */
   static Evidence agreed(Collection<Evidence> files) {
     List<Character> decimals =
         files.stream().map(Evidence::decimal).filter(Objects::nonNull).distinct().toList();
@@ -39,7 +41,7 @@ record Evidence(@Nullable Character decimal, @Nullable DateOrder order) {
   }
 
   private static boolean isOnly(ColumnStudy column, Reading one, Reading other) {
-    // A number that a workbook stores as one has a point however its text cells are written.
+    // Numeric workbook cells always use a point, regardless of the separator in text cells.
     return column.fits(one) && !column.fits(other) && !column.hasStoredNumbers();
   }
 }

@@ -10,12 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of examining every value of a file.
+ * The result of profiling every value of a file.
  *
- * @param evidence that the unambiguous values give about the others
- * @param rowCount of the rows that fit the header
- * @param end the number of rows after which the footer begins
- * @param skippedTotals describes the rows of totals that the options leave out; null if none
+ * @param evidence the conventions shown by the unambiguous values
+ * @param rowCount the number of rows that match the header
+ * @param end the number of rows before the footer
+ * @param skippedTotals describes the totals rows excluded by the options; null if none
  */
 record FileStudy(
     List<ColumnStudy> columns,
@@ -25,7 +25,7 @@ record FileStudy(
     long end,
     @Nullable String skippedTotals) {
 
-  /** Receives the rows that do not fit the header, and may refuse the file. */
+  /** Receives the rows that do not match the header. May throw to reject the file. */
   @FunctionalInterface
   interface FaultListener {
     void accept(DataRows rows, Fault fault, @Nullable String nullOption) throws IOException;

@@ -10,15 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * The complete lines or objects of a file of text of which only the beginning is there. Stateless.
- */
+/** Extracts the complete lines or objects from the truncated beginning of a text file. */
 public final class FirstPart {
   private static final int BYTES_MAX = 16 << 20;
 
   private FirstPart() {}
 
-  /** The first bytes of a file, not compressed. */
+  /** Returns the first bytes of a file, decompressed. */
   public static byte[] bytes(Path file, int count) throws IOException {
     try (InputStream in = TextSource.open(file)) {
       return in.readNBytes(count);
@@ -26,9 +24,10 @@ public final class FirstPart {
   }
 
   /**
-   * Copies the file to {@code to}, not compressed, up to the last {@code terminator}.
+   * Decompresses the file to {@code to}, up to the last {@code terminator}.
    *
-   * @param terminator an ASCII character, so that the copy does not end inside a character
+   * @param terminator an ASCII character, so that the copy does not end inside a multi-byte
+   *     character
    */
   public static void copy(Path file, Path to, char terminator) throws IOException {
     byte[] buffer = new byte[1 << 16];
@@ -50,7 +49,7 @@ public final class FirstPart {
         copied += read;
       }
     } catch (EOFException cut) {
-      // What is compressed ends in the middle, like the text.
+      // A truncated compressed stream is expected here.
       end = Math.max(end, 0);
     }
     cut(to, end);

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Decides how each column is read, and reports what the file leaves open. */
+/** Chooses the format of each column, and reports ambiguities in the file. */
 final class FormatChoice {
   private static final String TEXT = "VARCHAR";
   private static final String INSTANT = "TIMESTAMP WITH TIME ZONE";
@@ -24,8 +24,8 @@ final class FormatChoice {
   private final List<FileNote> notes = new ArrayList<>();
 
   /**
-   * @param ofLoad the evidence of the other files of the load
-   * @param delimiter of the file: with a semicolon, points may separate thousands
+   * @param ofLoad the conventions shown by the other files of the load
+   * @param delimiter the file's delimiter; with a semicolon, a point may be a thousands separator
    */
   FormatChoice(TextOptions options, FileStudy file, Evidence ofLoad, String delimiter) {
     this.options = options;
@@ -38,14 +38,14 @@ final class FormatChoice {
     return List.copyOf(notes);
   }
 
-  /** The SQL type of the column in a new table. */
+  /** Returns the column's SQL type in a new table. */
   String inferType(ColumnStudy column) {
     Reading reading = readingOf(column);
     return reading == null ? TEXT : column.typeOf(reading, options.zone() != null);
   }
 
   /**
-   * @param target SQL type of the table's column; null: the values decide
+   * @param target the SQL type of the table's column; null to infer it from the values
    * @param inferred whether {@code target} was inferred from the files of this load
    */
   ColumnFormat of(String name, ColumnStudy column, @Nullable String target, boolean inferred) {
@@ -60,7 +60,7 @@ final class FormatChoice {
     boolean number = isNumber(type);
     Place code = column.code();
     if (number && code != null) {
-      String problem = "loses the zeros in front: the column is " + type + ".";
+      String problem = "loses its leading zeros: the column is " + type + ".";
       notes.add(Notes.warning(about(name, code) + problem, null));
     }
     if (type.startsWith("TIMESTAMP") && options.zone() == null) {
@@ -81,7 +81,7 @@ final class FormatChoice {
         return reading;
       }
     }
-    // Rows that do not fit are rejected, so that a few do not make the column text.
+    // Mismatching rows will be rejected, so a few of them do not turn the column into text.
     Reading nearly = options.rejectRows() ? nearly(column) : null;
     return nearly != null && column.hasFewMisfits(nearly) ? nearly : null;
   }
@@ -97,7 +97,10 @@ final class FormatChoice {
     return true;
   }
 
-  /** A warning if the column is text although most of its values have another type. */
+  /**
+   * Returns a warning if the column is text although most of its values have another type,
+   * otherwise null.
+   */
   private @Nullable FileNote aboutText(String name, ColumnStudy column) {
     Place quoted = column.quotedNumber();
     if (quoted != null && column.hasStoredNumbers()) {
@@ -162,7 +165,7 @@ final class FormatChoice {
     markers.addAll(column.words());
     FileOption option = markers.size() > 1 ? FileOption.NULL_VALUES : FileOption.NULL;
     return Notes.warning(
-        problem + "If it stands for NULL, specify " + with(option, String.join(",", markers)) + ".",
+        problem + "If it means NULL, specify " + with(option, String.join(",", markers)) + ".",
         option);
   }
 
@@ -181,7 +184,7 @@ final class FormatChoice {
     } else if (local != null && (isNew || column.hasZone())) {
       String problem = about(name, local) + "has no UTC offset, but other values have one";
       String advice = ". Specify its time zone, for example " + option + ".";
-      // Beside values that are all in UTC, UTC is the only plausible reading.
+      // If all other values are in UTC, UTC is the only plausible time zone.
       boolean ambiguous = isNew && (shifted != null || !column.hasZone());
       notes.add(
           ambiguous
@@ -212,7 +215,7 @@ final class FormatChoice {
       return ofLoad.decimal();
     }
     if (ambiguous.value().indexOf(',') >= 0 || delimiter.equals(";")) {
-      String problem = "is one number with a decimal point and another with a decimal comma";
+      String problem = "is ambiguous: the decimal separator could be a point or a comma";
       refuse(about(name, ambiguous) + problem, FileOption.DECIMAL, "point", "comma");
     }
     return '.';
@@ -235,7 +238,7 @@ final class FormatChoice {
     if (ofLoad.order() != null) {
       return ofLoad.order();
     }
-    String problem = "does not tell whether the day or the month comes first";
+    String problem = "is ambiguous: the day or the month could come first";
     refuse(about(name, ambiguous) + problem, FileOption.DATE_FORMAT, "dmy", "mdy");
     return DateOrder.DMY;
   }
