@@ -45,9 +45,15 @@ import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
-/** Opens sessions: from a statement to a connection that sees what the statement may. */
+/**
+ * Opens SQL sessions. Each session is a DuckDB connection that sees only the relations, rows and
+ * columns that its statement is authorized to read.
+ */
 public final class DuckSessions implements SessionOpener {
-  /** Failures of a view's query that its tables had no part in when the view was made. */
+  /**
+   * Binder errors which, in a view's query, indicate that its tables have changed since the view
+   * was created.
+   */
   private static final Set<ErrorCode> BINDING =
       Set.of(ErrorCode.COLUMN_NOT_FOUND, ErrorCode.TYPE_MISMATCH, ErrorCode.SYNTAX_ERROR);
 
@@ -89,8 +95,9 @@ public final class DuckSessions implements SessionOpener {
   }
 
   /**
-   * Sets the function that updates the catalog's columns of external tables, and returns whether
-   * any were stale. Not a constructor parameter, because its owner is built from these sessions.
+   * Sets the function that updates the catalog's columns of external tables and returns whether any
+   * were stale. Not a constructor parameter, because the function's owner is itself built from this
+   * object.
    */
   public void refreshColumnsWith(BiPredicate<Resolution, QueryContext> refresher) {
     this.refresher = refresher;
@@ -120,7 +127,10 @@ public final class DuckSessions implements SessionOpener {
     return policies.predicate(RelationName.parse(table.toString(), ""), policy);
   }
 
-  /** What the names of a statement mean now, for the caller of {@code context}. */
+  /**
+   * Resolves the statement's table and view names against the current catalog, as the caller of
+   * {@code context}.
+   */
   public Resolution resolve(QueryContext context, ParsedStatement statement) {
     Pin pin = Pin.at(context.request().asOf());
     Resolution resolution =
@@ -130,7 +140,7 @@ public final class DuckSessions implements SessionOpener {
         : resolution;
   }
 
-  /** What they mean by what {@code source} knows. */
+  /** Resolves the statement's table and view names against {@code source}. */
   public Resolution resolve(
       RelationSource source, QueryContext context, ParsedStatement statement) {
     return resolver.resolve(
@@ -141,7 +151,7 @@ public final class DuckSessions implements SessionOpener {
         Pin.at(context.request().asOf()));
   }
 
-  /** A session for a statement that was resolved. */
+  /** Opens a session for a resolved statement. */
   public DuckSession open(QueryContext context, ParsedStatement statement, Resolution resolution) {
     Map<RelationKey, List<TableFilter>> filters = filters(context, resolution);
     Map<RelationKey, PlannedTable> tables = plan(context, statement, resolution, filters);
@@ -162,7 +172,9 @@ public final class DuckSessions implements SessionOpener {
     return open(context, statement, plan, filters, plan.reads(columns), List.of());
   }
 
-  /** One that reads whole data files, and nothing that is kept of them to be fast. */
+  /**
+   * Opens a session that reads whole data files, bypassing the hot tier and partially cached files.
+   */
   public DuckSession openPlain(
       QueryContext context, ParsedStatement statement, Resolution resolution) {
     if (resolution.readsOutside()) {
@@ -174,7 +186,7 @@ public final class DuckSessions implements SessionOpener {
     return open(context, statement, plan, filters, plan.reads(null), List.of());
   }
 
-  /** Over rows of databases outside, which are fetched first, and data files. */
+  /** Opens a session over both data files and external tables, whose rows are fetched first. */
   private DuckSession openOutside(
       QueryContext context,
       ParsedStatement statement,
@@ -219,7 +231,10 @@ public final class DuckSessions implements SessionOpener {
     return open(context, statement, plan, filters, plan.reads(columns), fetched);
   }
 
-  /** The type of such a column is certain only once its values are fetched. */
+  /**
+   * Returns whether the statement reads an array column of an external table. The type of such a
+   * column is only known once its values are fetched.
+   */
   private static boolean readsOutsideLists(
       Resolution resolution, Map<RelationKey, Set<Integer>> columns) {
     return columns.entrySet().stream()
@@ -233,7 +248,10 @@ public final class DuckSessions implements SessionOpener {
                                     && read.getValue().contains(field.fieldId())));
   }
 
-  /** What is wrong with a statement is said before a database outside has to work for it. */
+  /**
+   * Binds the statement against empty tables, so that errors are reported before any external
+   * database is queried.
+   */
   private void requireBound(
       QueryContext context, ParsedStatement statement, Resolution resolution) {
     if (statement.hasUnknownPivots()) {
@@ -248,7 +266,10 @@ public final class DuckSessions implements SessionOpener {
     }
   }
 
-  /** Over hot tables; null when the statement cannot be prepared over them. */
+  /**
+   * Opens a session over hot tier tables. Returns null if the statement cannot be prepared against
+   * them.
+   */
   private @Nullable DuckSession prepared(
       QueryContext context,
       ParsedStatement statement,
@@ -268,7 +289,8 @@ public final class DuckSessions implements SessionOpener {
       done = true;
       return session;
     } catch (SQLException e) {
-      // Over all columns it says better what is wrong, or that nothing is.
+      // The caller retries against all columns, which either succeeds or gives a more accurate
+      // error.
       return null;
     } finally {
       if (!done) {
@@ -297,8 +319,8 @@ public final class DuckSessions implements SessionOpener {
   }
 
   /**
-   * A session whose tables have their columns and no rows: it tells what a statement would answer,
-   * and needs no data file, unless the columns of the answer are made of rows.
+   * Opens a session whose tables have columns but no rows, for describing a statement. Reads no
+   * data files unless the result's columns depend on the data, as with PIVOT.
    */
   public DuckSession openEmpty(
       QueryContext context, ParsedStatement statement, Resolution resolution) {
@@ -342,7 +364,8 @@ public final class DuckSessions implements SessionOpener {
     DuckSession session = null;
     try {
       plan.forEachCold(scans::findDeleted);
-      // Before the views are made, because the engine looks into the files then.
+      // Lease the files before creating the views, because DuckDB reads the files when it binds a
+      // view.
       files = places.lease(reads, context.deadline(), context.neighbour());
       ViewSetSql sql =
           new ViewSetSql(plan, namespace, filters, policies, scans, schemaViews, files);

@@ -9,8 +9,8 @@ import java.util.Deque;
 import org.duckdb.DuckDBConnection;
 
 /**
- * The SQL engine's parser. The statement that asks it is kept prepared, which halves the time that
- * reading a statement takes. Thread-safe.
+ * Parses SQL with DuckDB's parser. Pools the prepared parsing statement, which halves the time per
+ * parse. Thread-safe.
  */
 final class DuckSyntax implements SyntaxReader, AutoCloseable {
   private static final int IDLE_MAX = 4;
@@ -87,7 +87,7 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
     }
   }
 
-  /** Before the engine is closed. */
+  /** Must be called before the engine is closed. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the SQL engine says about a failure: it writes its errors as JSON objects of strings. The
- * driver cuts a message off that has characters outside of the basic plane in it, so whatever can
- * be read before the cut counts. Immutable.
+ * A parsed DuckDB error, which DuckDB writes as a JSON object of strings. The JDBC driver truncates
+ * messages that contain characters outside the Basic Multilingual Plane, so the fields before the
+ * truncation are used. Immutable.
  */
 public final class EngineError {
   private static final JsonFactory JSON = new JsonFactory();
@@ -24,7 +24,7 @@ public final class EngineError {
     this.fields = fields;
   }
 
-  /** Reads a failure. One that is the driver's own has a message and no type. */
+  /** Parses an exception. An error raised by the driver itself has a message but no type. */
   public static EngineError of(SQLException failure) {
     String text = String.valueOf(failure.getMessage());
     Map<String, String> fields = new HashMap<>();
@@ -54,22 +54,22 @@ public final class EngineError {
     }
   }
 
-  /** Kind of the failure, in lower case; empty when it is not the engine's. */
+  /** Returns DuckDB's exception type in lower case; empty if the error did not come from DuckDB. */
   public String type() {
     return find("exception_type").toLowerCase(Locale.ROOT);
   }
 
-  /** What happened, one line or more. */
+  /** Returns the error message, which may span several lines. */
   public String message() {
     return find("exception_message");
   }
 
-  /** Another field; empty when it is not there. */
+  /** Returns the value of a field, or an empty string if the field is absent. */
   String find(String field) {
     return fields.getOrDefault(field, "");
   }
 
-  /** As {@link #find}, null when it is not there. */
+  /** Returns the value of a field, or null if the field is absent. */
   @Nullable String orNull(String field) {
     return fields.get(field);
   }

@@ -6,13 +6,13 @@ import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the SQL engine how it would run the statement of a session. */
+/** Obtains DuckDB's query plan for a session's statement. */
 public final class EnginePlan {
   private static final int PLAN_COLUMN = 2;
 
   private EnginePlan() {}
 
-  /** The engine's EXPLAIN (FORMAT JSON). */
+  /** Returns the output of DuckDB's EXPLAIN (FORMAT JSON). */
   public static String json(DuckSession session, List<@Nullable Object> parameters) {
     String sql = "EXPLAIN (FORMAT JSON) " + session.sql();
     try (PreparedStatement statement = session.connection().prepareStatement(sql)) {

@@ -25,7 +25,7 @@ import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBAppender;
 import org.jspecify.annotations.Nullable;
 
-/** Copies one column of an external table into the SQL engine. Used for one fetch by one thread. */
+/** Copies one column of an external table into DuckDB. Used for one fetch by one thread. */
 final class FetchedColumn {
   private static final int EXACT_DOUBLE_DIGITS = 15;
   private static final Pattern NUMBER = Pattern.compile("[\\d.]+");
@@ -40,7 +40,9 @@ final class FetchedColumn {
   private boolean lossy;
 
   /**
-   * @param name in the catalog
+   * Creates the copier.
+   *
+   * @param name the column's name in the catalog
    */
   FetchedColumn(String table, String name, OutsideColumn source, Conversion conversion) {
     this.table = table;
@@ -49,7 +51,7 @@ final class FetchedColumn {
     this.conversion = conversion;
   }
 
-  /** Its definition in the table of fetched rows. Lists are stored as JSON. */
+  /** Returns the column's definition in the table of fetched rows. Lists are stored as JSON. */
   String definition() {
     return SqlText.name(name)
         + " "
@@ -57,8 +59,8 @@ final class FetchedColumn {
   }
 
   /**
-   * Its select item over that table, once all rows are read. Arrays with different numbers of
-   * dimensions have no common list type, and stay JSON text.
+   * Returns the column's select item over the fetched table; call after all rows are read. Arrays
+   * with different numbers of dimensions have no common list type and remain JSON text.
    */
   String selected() {
     String column = SqlText.name(name);
@@ -72,7 +74,7 @@ final class FetchedColumn {
     return "CAST(CAST(" + column + " AS JSON) AS " + type + ") AS " + column;
   }
 
-  /** Reads its value of the current row. */
+  /** Reads the column's value from the current row. */
   @Nullable Object read(OutsideRows rows, int index) throws SQLException {
     if (conversion == Conversion.NONE) {
       return rows.value(index, source.type());
@@ -182,7 +184,10 @@ final class FetchedColumn {
     return scaled;
   }
 
-  /** The engine represents infinity as the largest number, and -infinity as its negation. */
+  /**
+   * Converts a date to epoch days. DuckDB represents infinity as the largest integer and -infinity
+   * as its negation.
+   */
   private int epochDays(LocalDate date) {
     if (date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN)) {
       return date.getYear() > 0 ? Integer.MAX_VALUE : -Integer.MAX_VALUE;
@@ -204,7 +209,9 @@ final class FetchedColumn {
     return seconds * MICROS_PER_SECOND + time.getNano() / 1_000;
   }
 
-  /** Without the value: the column may be masked for the caller. */
+  /**
+   * Creates the error without the offending value, because the column may be masked for the caller.
+   */
   private WeirException outOfRange() {
     return new WeirException(
         ErrorCode.VALUE_ERROR,

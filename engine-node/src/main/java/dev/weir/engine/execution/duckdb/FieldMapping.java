@@ -13,21 +13,27 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Writes which columns to read of Parquet files, by Iceberg's field ids. Pure. */
+/**
+ * Generates the {@code read_parquet} option that maps Parquet columns by Iceberg field ID.
+ * Stateless.
+ */
 public final class FieldMapping {
   private FieldMapping() {}
 
   /**
-   * A value for {@code schema} of {@code read_parquet}. Whatever a file lacks has its initial
-   * default, or is null.
+   * Returns the value of the {@code schema} option of {@code read_parquet}. A column missing from a
+   * file gets its initial default, or null.
    *
-   * @param names of the columns in the result
+   * @param names gives each column's name in the result
    */
   public static String of(Collection<NestedField> columns, Function<NestedField, String> names) {
     return of(columns, names, FieldMapping::stored);
   }
 
-  /** As files have it: {@link FileRows} cuts nanoseconds, which the engine would round. */
+  /**
+   * Returns the type as stored in files. Nanosecond timestamps stay unconverted so that {@link
+   * FileRows} can truncate them; DuckDB would round.
+   */
   private static String stored(NestedField column) {
     return column.type() instanceof Types.TimestampNanoType nanos
         ? nanos.shouldAdjustToUTC() ? "TIMESTAMPTZ_NS" : "TIMESTAMP_NS"
@@ -59,12 +65,15 @@ public final class FieldMapping {
         .collect(Collectors.joining(", ", "MAP {", "}"));
   }
 
-  /** What rows have that are older than the field, as a text that the SQL engine casts. */
+  /**
+   * Returns the field's value for rows written before the field was added, as a literal for DuckDB
+   * to cast.
+   */
   static String initialDefault(NestedField field) {
     return literal(field.type(), field.initialDefault());
   }
 
-  /** What new rows have that say nothing of the field, as a text that the SQL engine casts. */
+  /** Returns the field's value for new rows that omit it, as a literal for DuckDB to cast. */
   public static String writeDefault(NestedField field) {
     return literal(field.type(), field.writeDefault());
   }
@@ -73,7 +82,7 @@ public final class FieldMapping {
     return value == null ? "NULL" : SqlText.string(text(type, value));
   }
 
-  /** A value of Iceberg as the SQL engine reads it. */
+  /** Formats an Iceberg value as a string that DuckDB can cast. */
   static String text(Type type, Object value) {
     return value instanceof ByteBuffer bytes
         ? "\\x" + HexFormat.ofDelimiter("\\x").withUpperCase().formatHex(bytes(bytes))

@@ -15,20 +15,25 @@ import org.apache.iceberg.types.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the footer of a Parquet file says of its row groups.
+ * The row group statistics from a Parquet file's footer.
  *
- * @param rowGroups in their order
+ * @param rowGroups in file order
  */
 public record FileFooter(List<RowGroup> rowGroups) {
 
   /**
-   * @param bytes compressed bytes of column chunks by field id; those of a nested field count for
-   *     all that it is in
-   * @param values of the leaves, by field id
+   * The statistics of one row group.
+   *
+   * @param bytes compressed size of the column chunks by field ID; a nested field's size also
+   *     counts toward each enclosing field
+   * @param values statistics of the leaf columns by field ID
    */
   public record RowGroup(Map<Integer, Long> bytes, Map<Integer, Values> values) {
 
-    /** The row group as if it were a data file, so that one evaluator judges both. */
+    /**
+     * Presents the row group as a data file, so that Iceberg's metrics evaluator can prune row
+     * groups too.
+     */
     public DataFile asFile(Schema schema, Iterable<Integer> fields) {
       Map<Integer, Long> counts = new HashMap<>();
       Map<Integer, Long> nulls = new HashMap<>();
@@ -60,7 +65,7 @@ public record FileFooter(List<RowGroup> rowGroups) {
         try {
           bounds.put(id, Conversions.toByteBuffer(type, PrintedValue.of(type, text)));
         } catch (RuntimeException unreadable) {
-          // Without a bound the row group counts as one that may match.
+          // Without a bound, the row group is assumed to match.
           bounds.remove(id);
         }
       }
@@ -68,9 +73,11 @@ public record FileFooter(List<RowGroup> rowGroups) {
   }
 
   /**
-   * @param count of values, nulls included
-   * @param min as the SQL engine prints it, or null when it is not known
-   * @param max likewise
+   * The statistics of one column chunk.
+   *
+   * @param count number of values, including nulls
+   * @param min minimum as printed by DuckDB; null if unknown
+   * @param max maximum as printed by DuckDB; null if unknown
    */
   public record Values(long count, long nulls, @Nullable String min, @Nullable String max) {}
 }

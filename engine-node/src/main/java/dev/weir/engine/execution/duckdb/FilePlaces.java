@@ -8,25 +8,28 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where the SQL engine finds data files. Thread-safe. */
+/** Makes data files available at local paths that DuckDB can read. Thread-safe. */
 public interface FilePlaces {
 
-  /** Files that stay where they are until it is closed. Closed once. */
+  /** Pins local files in place until closed. Must be closed exactly once. */
   interface Lease extends AutoCloseable {
     /**
-     * Paths of local files with the rows of a data file that were asked for, in their order, and
-     * perhaps with others of it.
+     * Returns the local files that hold the requested rows of a data file, in row order. They may
+     * hold other rows of the data file too.
      */
     List<String> pathsOf(String location);
 
-    /** Bytes that had to come to this machine for it; those that others waited for are theirs. */
+    /**
+     * Returns the bytes downloaded for this lease. Downloads started by other leases are not
+     * counted.
+     */
     long bytesFetched();
 
     /**
-     * The SQL engine could not read them: copies are looked at again before anybody else reads
+     * Marks the cached copies for verification before their next use, after DuckDB failed to read
      * them.
      *
-     * @return whether there are copies, so that it may well be able to the next time
+     * @return whether the lease holds any cached copies, in which case a retry may succeed
      */
     boolean doubt();
 
@@ -35,39 +38,42 @@ public interface FilePlaces {
   }
 
   /**
-   * Brings what is read of files to this machine, as far as it is not there, and keeps it.
+   * Downloads the required parts of the files unless they are cached, and pins them.
    *
-   * @param deadline until which to wait for them
-   * @param neighbour another node that may have what is not here; null: none
-   * @throws dev.weir.contracts.error.WeirException CORRUPT_DATA_FILE for one that is missing or not
-   *     what its manifest says, DISK_FULL when all of it together has no room here,
-   *     DEADLINE_EXCEEDED, CANCELLED when the thread is interrupted, UNAVAILABLE
+   * @param deadline when to stop waiting for downloads
+   * @param neighbour a peer node that may have the missing data; null for none
+   * @throws dev.weir.contracts.error.WeirException CORRUPT_DATA_FILE if a file is missing or does
+   *     not match its manifest entry, DISK_FULL if the files do not all fit, DEADLINE_EXCEEDED,
+   *     CANCELLED if the thread is interrupted, UNAVAILABLE
    */
   Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour);
 
-  /** The same without another node. */
+  /** Leases the files without consulting a peer node. */
   default Lease lease(Collection<FileRead> reads, Instant deadline) {
     return lease(reads, deadline, null);
   }
 
   /**
-   * Brings what is read of files to this machine as long as there is room, and does not keep it.
+   * Prefetches the required parts of the files into free cache space, without pinning them.
    *
-   * @return false when there is no room beside what is here
-   * @throws dev.weir.contracts.error.WeirException as {@link #lease}
+   * @return false if there is no room without evicting other files
+   * @throws dev.weir.contracts.error.WeirException as for {@link #lease}
    */
   boolean load(Collection<FileRead> reads, Instant deadline);
 
   /**
-   * Path of the local file with the footer of a data file, while a lease holds it; and with its
-   * columns, unless they are to be found by {@link Lease#pathsOf}.
+   * Returns the local file that holds a data file's footer; valid while a lease holds the data
+   * file. It also holds the column data, unless {@link Lease#pathsOf} returns other paths.
    */
   String pathOf(String location);
 
-  /** Whether a list of paths, as the SQL engine prints it, begins with the file of a location. */
+  /**
+   * Returns whether a list of paths, as printed by DuckDB, starts with the local file for {@code
+   * location}.
+   */
   boolean begins(String paths, String location);
 
-  /** Files of a store that is a folder on this machine, read where they are. */
+  /** Returns an implementation that reads files in place, for a store that is a local directory. */
   static FilePlaces inPlace(ObjectStore store) {
     return new FilesInPlace(store);
   }

@@ -23,46 +23,46 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what stands in a FROM for the rows of data files that are not deleted, whoever wrote them.
- * Columns are found by Iceberg's field ids; files without ids are read by the table's name mapping,
- * and what they lack is the value of their partition or the column's initial default. Immutable.
+ * Generates the FROM item that yields the live rows of data files written by any engine. Columns
+ * are matched by Iceberg field ID. Files without IDs use the table's name mapping. A missing column
+ * gets its partition value or its initial default. Immutable.
  *
- * @param table that the files belong to
- * @param columns to read: of the table, or those in which it keeps the history of its rows
- * @param withFile whether the rows have the path of their file, in the column {@link #FILE}
- * @param fit whether files with ids have the columns by their names and types, so that they need no
- *     mapping
+ * @param table the table that owns the files
+ * @param columns columns to read: table columns or row lineage columns
+ * @param withFile whether to add each row's file path as the column {@link #FILE}
+ * @param fit tests whether files with IDs already match the table's column names and types, and so
+ *     need no mapping
  */
 public record FileRows(
     ResolvedTable table,
     List<NestedField> columns,
     boolean withFile,
     Predicate<List<FileRows.Source>> fit) {
-  /** The column with the path of a row's file. */
+  /** Name of the column that holds the path of a row's file. */
   public static final String FILE = "weir_file";
 
-  /** The SQL engine's names for the number of a file in a scan, and of a row in its file. */
+  /** DuckDB's virtual columns for a file's index in a scan and a row's index in its file. */
   private static final List<String> NUMBERS = List.of("file_index", "file_row_number");
 
   /**
-   * A data file as the SQL engine finds it.
+   * A data file and the local files that DuckDB reads for it.
    *
-   * @param file what its manifest says of it
-   * @param paths local files with its rows
-   * @param names of its columns when it lacks field ids; none: it has them
-   * @param deleted path of the file with the numbers of its deleted rows; null: none is deleted
+   * @param file the manifest entry
+   * @param paths local files that hold the rows
+   * @param names the file's column names if it lacks field IDs; otherwise empty
+   * @param deleted path of the file that lists the deleted row numbers; null if no rows are deleted
    */
   public record Source(
       DataFile file, List<String> paths, List<String> names, @Nullable String deleted) {}
 
   /**
-   * Files that are read alike.
+   * Groups files that can share one scan.
    *
-   * @param fromPartition columns whose values are taken from the partition
+   * @param fromPartition columns whose values come from the partition
    */
   private record Kind(List<String> names, boolean deletes, List<NestedField> fromPartition) {}
 
-  /** The text for these files; at least one. */
+  /** Returns the FROM item for a non-empty list of files. */
   public String of(List<Source> files) {
     Map<Kind, List<Source>> kinds = new LinkedHashMap<>();
     for (Source file : files) {
@@ -112,7 +112,7 @@ public record FileRows(
         + (kind.deletes() ? withoutDeleted(files) : "");
   }
 
-  /** Files with ids. */
+  /** Returns the scan of files that have field IDs. */
   private String read(List<Source> files) {
     return read(
         files, fit.test(files) ? "" : ", schema = " + FieldMapping.of(columns, NestedField::name));
@@ -133,14 +133,14 @@ public record FileRows(
         + ")";
   }
 
-  /** The value of a column in files with ids. */
+  /** Returns the expression for a column in files that have field IDs. */
   private String identified(NestedField field, List<Source> files, Kind kind) {
     return kind.fromPartition().contains(field)
         ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"
         : cut(field, SqlText.name(field.name()));
   }
 
-  /** The value of a column in files without ids. */
+  /** Returns the expression for a column in files that lack field IDs. */
   private String named(
       NestedField field, List<Source> files, @Nullable MappedField mapped, List<String> names) {
     String name = ParquetNames.find(table, field, mapped, names);
@@ -176,7 +176,7 @@ public record FileRows(
                 FieldMapping.initialDefault(field)));
   }
 
-  /** A value that all rows of a file have, as the SQL engine picks it by the file's number. */
+  /** Returns an expression for a per-file constant, which DuckDB looks up by file index. */
   private static String each(List<Source> files, Function<Source, String> value) {
     return files.stream()
         .flatMap(file -> file.paths().stream().map(path -> value.apply(file)))
@@ -188,7 +188,10 @@ public record FileRows(
         || field.fieldId() == MetadataColumns.LAST_UPDATED_SEQUENCE_NUMBER.fieldId();
   }
 
-  /** What Iceberg says of rows whose file does not: see "Row Lineage" in its specification. */
+  /**
+   * Returns the expression for a row lineage column, inheriting values that the file does not
+   * store. See "Row Lineage" in the Iceberg specification.
+   */
   private static String history(NestedField field, List<Source> files, boolean stored) {
     boolean id = field.fieldId() == MetadataColumns.ROW_ID.fieldId();
     String inherited =
@@ -203,13 +206,20 @@ public record FileRows(
     return stored ? "coalesce(" + SqlText.name(field.name()) + ", " + inherited + ")" : inherited;
   }
 
-  /** Both lists are in the same order, so that a file and its deleted rows have the same number. */
+  /**
+   * Returns the anti join that removes deleted rows. Both file lists have the same order, so a data
+   * file and its deleted rows share a file index.
+   */
   private String withoutDeleted(List<Source> files) {
     for (String name : NUMBERS) {
       if (table.schema().columns().stream().anyMatch(c -> c.name().equalsIgnoreCase(name))) {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
-            "table " + table.name() + " has deleted rows in its data files and a column " + name,
+            "table "
+                + table.name()
+                + " cannot be read: it has row-level deletes and a column with the reserved "
+                + "name "
+                + name,
             "Rename the column, or compact the table with the engine that deleted the rows.");
       }
     }

@@ -16,33 +16,38 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which data files have the columns of their table as they are now. Such files can be scanned
- * without a mapping of columns, and only then does the SQL engine plan with their statistics: on
- * the flights table that takes a quarter off a GROUP BY and leaves nothing of a MAX. What a file
- * has never changes, so it is asked once. Thread-safe.
+ * Determines whether data files match their table's current schema. Matching files can be scanned
+ * without a column mapping, and only then does DuckDB plan with their statistics: on the flights
+ * table this makes a GROUP BY a quarter faster and a MAX nearly free. File schemas are immutable,
+ * so each is read once and cached. Thread-safe.
  */
 final class FileShapes {
-  /** Tables of more files are scanned with a mapping: looking into each would cost more. */
+  /**
+   * Scans of more files always use a mapping, because inspecting every file would cost more than it
+   * saves.
+   */
   private static final int FILES_MAX = 64;
 
   private static final String COLUMNS =
       "SELECT name, field_id, duckdb_type, num_children FROM parquet_schema(?)";
 
-  /** A column of a file; the id is Iceberg's. */
+  /** A column of a file, with its Iceberg field ID. */
   private record Column(int id, String name, String type) {}
 
   private final DuckEngine engine;
   private final Cache<String, Set<Column>> shapes;
 
   /**
-   * @param filesMax files that are remembered
+   * Creates the cache.
+   *
+   * @param filesMax maximum number of cached file schemas
    */
   FileShapes(DuckEngine engine, int filesMax) {
     this.engine = engine;
     this.shapes = Caffeine.newBuilder().maximumSize(filesMax).build();
   }
 
-  /** Whether each of the files has the table's columns, by id, name and type. */
+  /** Returns whether every file has all of the table's columns with the same ID, name and type. */
   boolean fit(ResolvedTable table, List<String> paths) {
     if (paths.size() > FILES_MAX) {
       return false;
@@ -59,7 +64,10 @@ final class FileShapes {
             });
   }
 
-  /** The columns of a file, none when some are nested; null when it cannot be read just now. */
+  /**
+   * Reads a file's columns. Returns an empty set if any column is nested, or null if the file
+   * cannot be read.
+   */
   private @Nullable Set<Column> read(String path) {
     try {
       DuckDBConnection connection = engine.lend();
@@ -73,7 +81,7 @@ final class FileShapes {
         engine.giveBack(connection, usable);
       }
     } catch (SQLException e) {
-      // The scan meets the same failure, and says what it is about.
+      // The scan will hit the same failure and report it with more context.
       return null;
     }
   }
@@ -81,7 +89,7 @@ final class FileShapes {
   private static List<Column> columns(PreparedStatement statement) throws SQLException {
     List<Column> columns = new ArrayList<>();
     try (ResultSet result = statement.executeQuery()) {
-      result.next(); // the root, which stands for the row
+      result.next(); // skip the schema's root element
       while (result.next()) {
         boolean nested = result.getInt("num_children") > 0;
         if (nested) {

@@ -11,7 +11,10 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Files of a store that is a folder on this machine. Nothing has to be kept: they never change. */
+/**
+ * Reads data files in place from a store that is a local directory. The files are immutable, so
+ * they need no pinning.
+ */
 final class FilesInPlace implements FilePlaces {
   private final ObjectStore store;
   private final Lease nothing = new Nothing();
@@ -38,7 +41,7 @@ final class FilesInPlace implements FilePlaces {
           .map(Path::toString)
           .orElseThrow(() -> corrupt("a data file of the table is missing", null));
     } catch (IllegalArgumentException e) {
-      throw corrupt("a data file of the table is outside of the warehouse's object store", e);
+      throw corrupt("a data file of the table is outside the warehouse's object store", e);
     }
   }
 
@@ -56,7 +59,7 @@ final class FilesInPlace implements FilePlaces {
         cause);
   }
 
-  /** It holds nothing. */
+  /** A lease that pins nothing. */
   private final class Nothing implements Lease {
     @Override
     public List<String> pathsOf(String location) {

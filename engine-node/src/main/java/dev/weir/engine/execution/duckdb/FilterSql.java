@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Filters of a request as SQL predicates. Pure. */
+/** Converts the table filters of a request to SQL predicates. Stateless. */
 final class FilterSql {
   private FilterSql() {}
 
@@ -59,7 +59,10 @@ final class FilterSql {
     return nulls ? "(" + in + " OR " + column + " IS NULL)" : in;
   }
 
-  /** Text stays untyped: the engine converts it to the type of the column. */
+  /**
+   * Formats a value as a SQL literal. Strings stay untyped so that DuckDB casts them to the
+   * column's type.
+   */
   private static String literal(@Nullable Object value) {
     return switch (value) {
       case null -> "NULL";
@@ -78,7 +81,7 @@ final class FilterSql {
     if (filter.values().size() != count) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the filter of "
+          "the filter on "
               + filter.table()
               + "."
               + filter.column()
@@ -86,18 +89,18 @@ final class FilterSql {
               + filter.values().size()
               + " values for "
               + filter.operator(),
-          filter.operator() + " takes " + count + ".");
+          filter.operator() + " requires exactly " + count + " value(s).");
     }
   }
 
-  /** A filter on a column that is not there is an error, never an answer without the filter. */
+  /** Rejects a filter on an unknown column; ignoring the filter would return unfiltered rows. */
   static void requireColumn(TableFilter filter, ResolvedRelation relation) {
     List<String> columns = relation.columns();
     if (!columns.isEmpty() && columns.stream().noneMatch(filter.column()::equalsIgnoreCase)) {
       String similar = Similarity.nearest(filter.column(), columns);
       throw new WeirException(
           ErrorCode.COLUMN_NOT_FOUND,
-          "filter: " + relation.name() + " has no column " + filter.column(),
+          "invalid filter: " + relation.name() + " has no column " + filter.column(),
           similar == null ? null : "Did you mean " + similar + "?");
     }
   }

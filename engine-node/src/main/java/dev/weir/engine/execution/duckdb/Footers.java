@@ -19,9 +19,9 @@ import org.apache.iceberg.DataFile;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
-/** Footers of Parquet data files, which never change and are kept once read. Thread-safe. */
+/** A cache of the footers of Parquet data files, which are immutable. Thread-safe. */
 public final class Footers {
-  /** Reading the footers of more new files than that for one query would take too long. */
+  /** The most uncached footers to read for one query; more would take too long. */
   private static final int NEW_FILES_MAX = 256;
 
   private final DuckEngine engine;
@@ -29,7 +29,9 @@ public final class Footers {
   private final Cache<String, FileFooter> known;
 
   /**
-   * @param filesMax footers that are kept
+   * Creates the cache.
+   *
+   * @param filesMax maximum number of cached footers
    */
   public Footers(DuckEngine engine, FilePlaces places, int filesMax) {
     this.engine = engine;
@@ -38,8 +40,8 @@ public final class Footers {
   }
 
   /**
-   * The footers of those files, or null when too many of them are new or one cannot be read: what
-   * only counts bytes must not fail a query.
+   * Returns the footers of the files, or null if too many are uncached or one cannot be read.
+   * Footers only serve byte accounting, which must never fail a query.
    */
   public @Nullable List<FileFooter> find(List<DataFile> files) {
     List<FileFooter> footers = new ArrayList<>(files.size());
@@ -93,7 +95,7 @@ public final class Footers {
                 (file, groups) -> footers.put(file, new FileFooter(List.copyOf(groups.values()))));
       }
       for (String path : paths) {
-        // A file without rows has no chunks.
+        // A file without rows has no column chunks.
         footers.putIfAbsent(path, new FileFooter(List.of()));
       }
       usable = true;
@@ -103,7 +105,10 @@ public final class Footers {
     }
   }
 
-  /** For each file and each of its leaves in order: its field id and those of what it is in. */
+  /**
+   * Collects, for each leaf column of each file in order, the field IDs of the leaf and its
+   * enclosing fields.
+   */
   private static void readLeaves(ResultSet rows, Map<String, List<List<Integer>>> leaves)
       throws SQLException {
     record Group(@Nullable Integer id, int[] open) {}

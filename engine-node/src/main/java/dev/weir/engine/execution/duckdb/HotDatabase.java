@@ -9,11 +9,11 @@ import java.sql.Statement;
 import org.duckdb.DuckDBConnection;
 
 /**
- * A file in the SQL engine's own format, with one table in it that nothing changes any more. The
- * engine has it open until it is closed. Thread-safe.
+ * A DuckDB database file that holds one immutable hot tier table. It stays attached to DuckDB until
+ * closed. Thread-safe.
  */
 public final class HotDatabase implements AutoCloseable {
-  /** What names of such databases start with. */
+  /** Prefix of the names under which hot tier databases are attached. */
   static final String PREFIX = "weir_hot_";
 
   private static final String TABLE = ".main.t";
@@ -28,22 +28,22 @@ public final class HotDatabase implements AutoCloseable {
     this.file = file;
   }
 
-  /** Whether a table, as the SQL engine's plans call it, is one of such a database. */
+  /** Returns whether a table name from a DuckDB plan refers to a hot tier database. */
   public static boolean isRelation(String table) {
     return table.startsWith(PREFIX) && table.endsWith(TABLE);
   }
 
-  /** What stands for its table in a FROM. */
+  /** Returns the qualified table name for use in a FROM clause. */
   public String relation() {
     return name + TABLE;
   }
 
-  /** Its file. */
+  /** Returns the path of the database file. */
   public Path file() {
     return file;
   }
 
-  /** Has the engine open the file for reading. */
+  /** Attaches the file to DuckDB read-only. */
   void open() throws SQLException {
     run("ATTACH " + SqlText.string(file.toString()) + " AS " + name + " (READ_ONLY)");
   }
@@ -59,13 +59,13 @@ public final class HotDatabase implements AutoCloseable {
     }
   }
 
-  /** Has the engine close the file, and deletes it. Nobody may read it any more. */
+  /** Detaches and deletes the file. No query may still be reading it. */
   @Override
   public void close() throws IOException {
     try {
       run("DETACH " + name);
     } catch (SQLException e) {
-      throw new IOException("the SQL engine does not close " + file, e);
+      throw new IOException("DuckDB failed to detach " + file, e);
     } finally {
       Files.deleteIfExists(file);
     }

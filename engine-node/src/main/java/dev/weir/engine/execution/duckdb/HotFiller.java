@@ -18,17 +18,19 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
-/** Writes columns of tables into files in the SQL engine's own format. One thread at a time. */
+/**
+ * Copies table columns into DuckDB database files for the hot tier. Used by one thread at a time.
+ */
 public final class HotFiller {
-  /** The engine's format with the compressions that it has had since then. */
+  /** Selects DuckDB's latest storage format, which enables its newer compression methods. */
   private static final String STORAGE = "latest";
 
-  /** A file has a whole number of blocks for each column. */
+  /** Each column occupies a whole number of blocks in the file. */
   private static final int BLOCK_BYTES = 262_144;
 
   private static final int SMALL_BLOCK_BYTES = 16_384;
 
-  /** Data files of fewer bytes are worth small blocks only. */
+  /** Input smaller than this uses the small block size, to avoid wasting space. */
   private static final long SMALL_BYTES = 16L << 20;
 
   private final DuckEngine engine;
@@ -43,14 +45,14 @@ public final class HotFiller {
   }
 
   /**
-   * Where a file comes from.
+   * The input of a hot tier file.
    *
-   * @param table whose columns they are
-   * @param columns that are written
-   * @param former a file with these columns of other data files of the table, to which {@code
-   *     files} are added; null: there is none
-   * @param planned knows which rows of the files are deleted
-   * @param files the data files
+   * @param table the source table
+   * @param columns the columns to copy
+   * @param former an existing hot tier file with the same columns, to whose rows those of {@code
+   *     files} are appended; null for none
+   * @param planned provides the deletes that apply to the files
+   * @param files the data files to copy
    */
   public record Source(
       ResolvedTable table,
@@ -66,11 +68,11 @@ public final class HotFiller {
   }
 
   /**
-   * Makes a file and opens it. Where it fails, there is no file.
+   * Writes a hot tier file and attaches it. Leaves no file behind on failure.
    *
-   * @param number no other file has had
-   * @param deadline until which to wait for data files
-   * @throws IOException whatever is the matter
+   * @param number a unique number that names the file
+   * @param deadline when to stop waiting for data files
+   * @throws IOException if the file cannot be written or attached
    */
   public HotDatabase fill(Source source, Path folder, long number, Instant deadline)
       throws IOException {
@@ -88,7 +90,7 @@ public final class HotFiller {
       done = true;
       return database;
     } catch (SQLException e) {
-      throw new IOException("cannot make " + file, e);
+      throw new IOException("cannot create the hot tier file " + file, e);
     } finally {
       if (!done) {
         Files.deleteIfExists(file);
@@ -122,7 +124,7 @@ public final class HotFiller {
                 ? "CREATE TABLE " + target + " AS " + rows
                 : "INSERT INTO " + target + " " + rows);
       } finally {
-        // Which writes what is only in memory or in its log.
+        // Detaching flushes data that is still in memory or in the write-ahead log.
         statement.execute("DETACH " + name);
       }
       usable = true;
@@ -132,7 +134,10 @@ public final class HotFiller {
     }
   }
 
-  /** A file that is added to has its own already. */
+  /**
+   * Returns the ATTACH options for a new file. A file that is appended to retains its original
+   * options.
+   */
   private static String options(Source source) {
     if (source.former() != null) {
       return "";
@@ -153,7 +158,7 @@ public final class HotFiller {
     running = null;
   }
 
-  /** Has what is being written fail. From any thread. */
+  /** Aborts the write in progress. May be called from any thread. */
   public synchronized void cancel() {
     if (running != null) {
       Interrupts.interrupt(running);

@@ -6,14 +6,17 @@ import dev.weir.engine.planner.PlannedTable;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tables, or columns of them, that are kept in the SQL engine's own format. Thread-safe. */
+/**
+ * The hot tier as seen by sessions: tables, or subsets of their columns, cached in DuckDB's native
+ * format. Thread-safe.
+ */
 public interface HotTables {
-  /** One that stays until it is closed. Closed once. */
+  /** Pins a cached table until closed. Must be closed exactly once. */
   interface Lease extends AutoCloseable {
-    /** How it is read. */
+    /** Returns how to scan the cached table. */
     HotScan scan();
 
-    /** Takes it away, because it cannot be read: nobody gets it any more. */
+    /** Evicts the cached table because it is unreadable, so that no later query uses it. */
     void giveUp();
 
     @Override
@@ -21,11 +24,11 @@ public interface HotTables {
   }
 
   /**
-   * A table at its snapshot with those columns at least; null when it is not kept, which counts as
-   * a wish for it.
+   * Leases a cached copy of the table's snapshot that has at least the given columns. On a miss,
+   * returns null and records the table as a candidate for caching.
    *
-   * @param planned what would be read of it otherwise
-   * @param columns ids of columns that the statement may look at
+   * @param planned the files that would be read without the hot tier
+   * @param columns field IDs of the columns that the statement may read
    */
   @Nullable Lease lease(ResolvedTable table, PlannedTable planned, Set<Integer> columns);
 }

@@ -7,9 +7,9 @@ import java.util.concurrent.locks.Lock;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Interrupts whatever a connection does. The driver's own {@code Statement.cancel()} does nothing
- * while a result is being exported as Arrow, which is where a long query spends its time, so this
- * reaches the connection's interrupt, which the driver does not show.
+ * Interrupts the work of a DuckDB connection. The driver's {@code Statement.cancel()} has no effect
+ * during Arrow export, where a long query spends its time, so this calls the connection's
+ * non-public interrupt method by reflection.
  */
 final class Interrupts {
   private static final Method INTERRUPT;
@@ -28,7 +28,7 @@ final class Interrupts {
 
   private Interrupts() {}
 
-  /** Safe from any thread as long as the connection is open. */
+  /** Interrupts the connection. Safe to call from any thread while the connection is open. */
   static void interrupt(DuckDBConnection connection) {
     try {
       Lock lock = (Lock) LOCK.get(connection);
@@ -39,7 +39,7 @@ final class Interrupts {
         lock.unlock();
       }
     } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException("an open connection can be interrupted", e);
+      throw new IllegalStateException("failed to interrupt a DuckDB connection", e);
     }
   }
 }

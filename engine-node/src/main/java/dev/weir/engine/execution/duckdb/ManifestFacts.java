@@ -11,17 +11,20 @@ import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Facts from a file's manifest entry that are needed to read the file correctly. Pure. */
+/** Facts from a file's manifest entry that are needed to read the file correctly. Stateless. */
 final class ManifestFacts {
   /**
-   * The option of {@code read_parquet} for files that may contain NaN. Parquet's bounds leave NaN
-   * out, and the SQL engine, for which NaN is the greatest value, otherwise trusts them.
+   * The {@code read_parquet} option for files that may contain NaN. Parquet bounds exclude NaN, but
+   * DuckDB treats NaN as the greatest value and would otherwise prune by those bounds.
    */
   static final String CAN_HAVE_NAN = ", can_have_nan = true";
 
   private ManifestFacts() {}
 
-  /** Whether the entry does not rule out a NaN in the column, at any depth. */
+  /**
+   * Returns whether the column may contain NaN, at any nesting depth, according to the manifest
+   * entry.
+   */
   static boolean mayHaveNan(ContentFile<?> file, NestedField column) {
     return switch (column.type().typeId()) {
       case FLOAT, DOUBLE ->
@@ -34,9 +37,9 @@ final class ManifestFacts {
   }
 
   /**
-   * The value of a column in all rows of a file, as a literal that the SQL engine casts; null
-   * unless the file is in an identity partition of the column. Such a file need not store the
-   * column.
+   * Returns the value that a column has in all rows of a file, as a literal for DuckDB to cast.
+   * Returns null unless the file is identity-partitioned by the column; such a file need not store
+   * the column.
    */
   static @Nullable String partitionValue(ResolvedTable table, DataFile file, NestedField column) {
     List<PartitionField> fields =
@@ -51,7 +54,8 @@ final class ManifestFacts {
   }
 
   /**
-   * Whether the partition is the only known source of the column: the entry has no metrics of it.
+   * Returns whether the partition value is the only known source of the column, because the
+   * manifest entry has no metrics for it.
    */
   static boolean isOnlyInPartition(ResolvedTable table, DataFile file, NestedField column) {
     return !has(file.columnSizes(), column)

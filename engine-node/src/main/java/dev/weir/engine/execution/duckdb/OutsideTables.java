@@ -31,13 +31,13 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings rows of databases outside into the SQL engine, before the statement that needs them runs:
- * the engine's threads, which all queries share, never wait for such a database, and a statement
- * that names a table twice sees it once. The engine keeps them as it keeps intermediate results: in
- * memory, and beyond its limit in the spill folder. Thread-safe.
+ * Fetches rows of external tables into DuckDB before the statement that needs them runs. DuckDB's
+ * shared threads therefore never wait for an external database, and a statement that references a
+ * table twice sees the same rows. The rows are stored like intermediate results: in memory,
+ * spilling to disk beyond the memory limit. Thread-safe.
  */
 public final class OutsideTables {
-  /** What names of their databases in the engine start with. */
+  /** Prefix of the names of the DuckDB databases that hold fetched rows. */
   static final String PREFIX = "weir_outside_";
 
   private static final String TABLE = ".main.t";
@@ -55,16 +55,16 @@ public final class OutsideTables {
   }
 
   /**
-   * Which rows of a table are wanted.
+   * The rows and columns to fetch from a table.
    *
-   * @param columns ids of those that the statement may look at
-   * @param condition that rows have to meet to be of any use
-   * @param enough rows that are enough; 0: all
-   * @param none only the columns matter: the database is not asked
+   * @param columns field IDs of the columns that the statement may read
+   * @param condition predicate that every useful row satisfies
+   * @param enough number of rows that suffices for the statement; 0 for all rows
+   * @param none whether only the schema is needed, in which case the database is not queried
    */
   record Wanted(Set<Integer> columns, Expression condition, long enough, boolean none) {}
 
-  /** Rows of one table, until they are closed. */
+  /** The fetched rows of one table, which are dropped on close. */
   private final class Fetched implements HotTables.Lease {
     private final String name;
     private final HotScan scan;
@@ -93,16 +93,16 @@ public final class OutsideTables {
   }
 
   /**
-   * Fetches them.
+   * Fetches the requested rows of a table into DuckDB.
    *
-   * @throws WeirException as {@link OutsideDatabases#call}; RESULT_TOO_LARGE
+   * @throws WeirException as for {@link OutsideDatabases#call}; RESULT_TOO_LARGE
    */
   HotTables.Lease fetch(ResolvedOutsideTable table, Wanted wanted, Instant deadline) {
     ConnectionSettings settings = connections.require(table.connection());
     List<NestedField> all = table.schema().columns();
     List<NestedField> needed =
         all.stream().filter(column -> wanted.columns().contains(column.fieldId())).toList();
-    // Rows without columns are counted by any.
+    // If the statement needs no column, as with count(*), fetch the first column to count the rows.
     List<NestedField> columns = needed.isEmpty() ? all.subList(0, 1) : needed;
     OutsideQuery query =
         OutsideQuery.of(settings, table, columns, wanted.condition(), wanted.enough());
@@ -161,8 +161,9 @@ public final class OutsideTables {
   }
 
   /**
-   * The rows were converted to the types in the catalog, which may have rounded them if the table
-   * has changed. Checked after the read, so that no change can come in between unnoticed.
+   * Verifies that the table's columns still match the catalog, because converting rows to stale
+   * types may have rounded values. Runs after the read so that a concurrent change cannot go
+   * unnoticed.
    */
   private static void requireUnchanged(
       ResolvedOutsideTable table, ConnectionSettings settings, OutsideSession session)
@@ -173,7 +174,7 @@ public final class OutsideTables {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
           "the columns of " + table.name() + " have changed in the database",
-          "Run the statement again. If this repeats, apply the Connection again.");
+          "Run the statement again. If the error persists, apply the Connection again.");
     }
   }
 
@@ -195,7 +196,7 @@ public final class OutsideTables {
     }
   }
 
-  /** Defines the view that gives lists their types. */
+  /** Defines the view that casts the JSON-encoded list columns to their list types. */
   private boolean define(String name, List<FetchedColumn> columns) throws SQLException {
     run(
         columns.stream()
@@ -232,7 +233,7 @@ public final class OutsideTables {
           });
       done = true;
     } finally {
-      // Closing the connection gives up what it had not yet appended.
+      // After a failure the connection is closed, which discards the appender's unflushed rows.
       engine.giveBack(connection, done);
     }
   }
@@ -242,10 +243,10 @@ public final class OutsideTables {
         ErrorCode.RESULT_TOO_LARGE,
         "the statement needs more than "
             + settings.rowsMax()
-            + " rows of a table of the connection "
+            + " rows from a table of the connection "
             + settings.name(),
-        "Compare columns of the table with values, so that the database filters them, or give the"
-            + " connection more rowsMax.");
+        "Add filters that compare columns with constants, so that the external database"
+            + " applies them, or increase the connection's rowsMax.");
   }
 
   private static DuckDBAppender append(
@@ -273,7 +274,10 @@ public final class OutsideTables {
     T run() throws SQLException;
   }
 
-  /** A call of the SQL engine, whose failures are not those of the database outside. */
+  /**
+   * Runs a DuckDB call and translates its errors, so that they are not attributed to the external
+   * database.
+   */
   private static <T> T duck(Call<T> call) {
     try {
       return call.run();

@@ -9,13 +9,15 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sets the parameters of a statement. Pure. */
+/** Binds parameter values to a prepared statement. Stateless. */
 public final class ParameterBinding {
   private ParameterBinding() {}
 
   /**
-   * @param values in the order of the parameters; types as {@link
-   *     dev.weir.contracts.query.QueryRequest#parameters} has them
+   * Binds the values by position.
+   *
+   * @param values in parameter order, with the Java types documented on {@link
+   *     dev.weir.contracts.query.QueryRequest#parameters}
    */
   public static void bind(PreparedStatement statement, List<@Nullable Object> values)
       throws SQLException {

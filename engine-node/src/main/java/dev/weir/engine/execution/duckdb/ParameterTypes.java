@@ -15,23 +15,28 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the SQL types of a query's parameters. The engine knows the one of {@code id = ?}, but not
- * that of {@code ? + 1}, and it gives up at the first one that it does not know. Such a parameter
- * gets the type that the query takes there, and the engine is asked again. Stateless.
+ * Infers the SQL types of a query's parameters. DuckDB infers the type in {@code id = ?} but not in
+ * {@code ? + 1}, and stops at the first parameter that it cannot type. Such a parameter is cast to
+ * a type with which the query binds, and inference is repeated. Stateless.
  */
 public final class ParameterTypes {
   private static final String TEXT = "VARCHAR";
   private static final String NUMBER = "DOUBLE";
   private static final String TIME = "TIMESTAMP";
 
-  /** Each costs some looks at the statement; the others are text. */
+  /**
+   * Limits guessing, because each guess prepares the statement several times. Remaining parameters
+   * are VARCHAR.
+   */
   private static final int GUESSES_MAX = 50;
 
   private ParameterTypes() {}
 
   /**
-   * @param known types by number of the parameter, from 1, that need not be found
-   * @return a type for each parameter, in order
+   * Infers the parameter types.
+   *
+   * @param known types that are already known, by one-based parameter number
+   * @return the type of each parameter, in order
    */
   public static List<String> find(
       DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
@@ -43,14 +48,14 @@ public final class ParameterTypes {
       try {
         found = ask(connection, typed(sql, types));
       } catch (SQLException misguided) {
-        // The statement itself is sound; its parameters stay text.
+        // The guess was wrong but the statement is valid, so the untyped parameters stay VARCHAR.
         break;
       }
     }
     return found.stream().map(type -> type == null ? TEXT : type).toList();
   }
 
-  /** The query with its parameters converted to these types. */
+  /** Returns the query with its parameters cast to the given types. */
   static String typed(String sql, Map<Integer, String> types) {
     return replaced(
         sql,
@@ -60,7 +65,7 @@ public final class ParameterTypes {
                 : "$" + number);
   }
 
-  /** Types by what the engine knows; null where it does not. */
+  /** Returns the parameter types that DuckDB infers, with null for each unknown type. */
   private static List<@Nullable String> ask(DuckDBConnection connection, String sql)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -84,7 +89,7 @@ public final class ParameterTypes {
     return number ? NUMBER : time ? TIME : TEXT;
   }
 
-  /** Whether the query can be bound with a value of that type there. */
+  /** Returns whether the query binds when the parameter has the given type. */
   private static boolean takes(
       DuckDBConnection connection,
       String sql,

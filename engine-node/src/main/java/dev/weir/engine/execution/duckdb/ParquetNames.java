@@ -22,19 +22,19 @@ import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Columns of Parquet files that lack Iceberg's field ids, as files have that were added to a table
- * as they were. They are found by the names that the table's name mapping gives them. Pure.
+ * Matches columns of Parquet files that lack Iceberg field IDs, such as files added to a table
+ * without being rewritten. The columns are matched through the table's name mapping. Stateless.
  */
 public final class ParquetNames {
-  /** The length of the footer, and the magic number. */
+  /** Size of the file trailer: the footer length and the magic number. */
   private static final int END_BYTES = 8;
 
   private ParquetNames() {}
 
   /**
-   * The columns of a file that has no field ids; null when it has them.
+   * Returns the top-level column names of a file without field IDs, or null if the file has IDs.
    *
-   * @throws IOException when it cannot be read
+   * @throws IOException if the file cannot be read
    */
   public static @Nullable List<String> ofFileWithoutIds(Path path) throws IOException {
     List<SchemaElement> schema = schema(path);
@@ -42,7 +42,7 @@ public final class ParquetNames {
       return null;
     }
     List<String> names = new ArrayList<>();
-    int next = 1; // behind the root, which stands for the row
+    int next = 1; // skip the schema's root element
     while (next < schema.size()) {
       names.add(schema.get(next).getName());
       int open = 1;
@@ -60,7 +60,7 @@ public final class ParquetNames {
       file.readFully(end);
       int length = ByteBuffer.wrap(end).order(ByteOrder.LITTLE_ENDIAN).getInt();
       if (length < 0 || length > file.length() - END_BYTES) {
-        throw new IOException("it does not end like a Parquet file");
+        throw new IOException("the file has no valid Parquet footer");
       }
       byte[] footer = new byte[length];
       file.seek(file.length() - END_BYTES - length);
@@ -69,19 +69,17 @@ public final class ParquetNames {
     }
   }
 
-  /**
-   * The names that a table gives to columns of such files; those that it has now, if it says none.
-   */
+  /** Returns the table's name mapping, or a mapping of its current column names if it has none. */
   static NameMapping mapping(ResolvedTable table) {
     String said = table.metadata().property(TableProperties.DEFAULT_NAME_MAPPING, null);
     return said == null ? MappingUtil.create(table.schema()) : NameMappingParser.fromJson(said);
   }
 
   /**
-   * What such files call a column; null when they lack it.
+   * Returns the name under which files without IDs store a column, or null if they lack it.
    *
-   * @param mapped what the table's mapping says of the column
-   * @param names of the files' columns
+   * @param mapped the column's entry in the name mapping
+   * @param names the files' column names
    */
   static @Nullable String find(
       ResolvedTable table, NestedField column, @Nullable MappedField mapped, List<String> names) {
@@ -96,7 +94,7 @@ public final class ParquetNames {
               + column.name()
               + " of "
               + table.name()
-              + " has renamed fields, and files without field ids",
+              + " has renamed nested fields, which cannot be read from files without field ids",
           "Rewrite those files with the engine that added them.");
     }
     return name;

@@ -16,11 +16,10 @@ import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.TableProperties;
 
 /**
- * Writes the scan of a table's Parquet files. Columns are found by Iceberg's field ids, so that
- * files from before a rename, an addition or a removal are read right; where all files have the
- * columns that the table has, their names are enough. Files without ids are read by the table's
- * name mapping. Rows that were deleted without their file being rewritten are left out.
- * Thread-safe.
+ * Generates the SQL that scans a table's Parquet files. Columns are matched by Iceberg field ID, so
+ * that files written before a column was renamed, added or dropped are read correctly. If all files
+ * match the current schema, matching by name suffices. Files without IDs use the table's name
+ * mapping. Rows removed by delete files are excluded. Thread-safe.
  */
 public final class ParquetScans {
   private final FilePlaces places;
@@ -29,8 +28,10 @@ public final class ParquetScans {
   private final Cache<String, List<String>> names;
 
   /**
-   * @param places of the data files, from where {@code deleted} has its rows, too
-   * @param filesMax data files of which it is remembered what columns they have
+   * Creates the generator.
+   *
+   * @param places locates data files; must be the instance that {@code deleted} uses
+   * @param filesMax maximum number of data files whose schemas are cached
    */
   public ParquetScans(DuckEngine engine, FilePlaces places, DeletedRows deleted, int filesMax) {
     this.places = places;
@@ -40,8 +41,8 @@ public final class ParquetScans {
   }
 
   /**
-   * Finds out which rows of a table's files are deleted, if any. Done before the files are held:
-   * whoever holds some must not wait for others.
+   * Materializes the deleted rows of a table's files. Must be called before the files are leased:
+   * waiting for more files while holding a lease could deadlock.
    */
   void findDeleted(ResolvedTable table, PlannedTable planned) {
     for (DataFile file : planned.files()) {
@@ -52,10 +53,10 @@ public final class ParquetScans {
   }
 
   /**
-   * What stands in a FROM for those data files of a table.
+   * Returns the FROM item that scans the given data files.
    *
-   * @param held has them
-   * @param planned knows which of their rows are deleted
+   * @param held the lease on the files
+   * @param planned provides the deletes that apply to the files
    * @throws WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE
    */
   String scan(
@@ -84,17 +85,18 @@ public final class ParquetScans {
   }
 
   /**
-   * The file with the numbers of a data file's deleted rows, see {@link DeletedRows}.
+   * Returns the path of the file that lists a data file's deleted rows; see {@link DeletedRows}.
    *
-   * @param deletes what says so; at least one
+   * @param deletes the delete files that apply to the data file; not empty
    */
   String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
     return deleted.pathOf(table, file, deletes);
   }
 
   /**
-   * Engines that add files without ids usually set a name mapping. Without one, the first file and
-   * those without a sort order are inspected: a file with a sort order was written for the table.
+   * Returns whether any file may lack field IDs. Engines that add such files usually set a name
+   * mapping. Without a mapping, only the first file and files without a sort order are inspected,
+   * because a file with a sort order was written for the table.
    */
   private boolean mayLackIds(ResolvedTable table, List<DataFile> files) {
     return !files.isEmpty()
@@ -105,7 +107,7 @@ public final class ParquetScans {
                 .anyMatch(file -> !namesWithoutIds(file).isEmpty()));
   }
 
-  /** The columns of a file without field ids; none when it has them. */
+  /** Returns the column names of a file without field IDs; empty if the file has IDs. */
   private List<String> namesWithoutIds(DataFile file) {
     return names.get(
         places.pathOf(file.location()),
@@ -114,7 +116,7 @@ public final class ParquetScans {
             List<String> found = ParquetNames.ofFileWithoutIds(Path.of(path));
             return found == null ? List.of() : found;
           } catch (IOException e) {
-            // The SQL engine meets the same failure, and says what it is about.
+            // DuckDB will hit the same failure and report it with more context.
             return List.of();
           }
         });
@@ -125,8 +127,8 @@ public final class ParquetScans {
       if (file.format() != FileFormat.PARQUET) {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
-            "table " + table.name() + " has " + file.format() + " files",
-            "Weir reads Parquet; rewrite the table's data files as Parquet.");
+            "table " + table.name() + " has data files in the unsupported format " + file.format(),
+            "Weir reads only Parquet. Rewrite the table's data files as Parquet.");
       }
     }
   }

@@ -12,9 +12,10 @@ import java.util.List;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Finds the values for {@link PivotLists} that are unknown. The engine does it when it plans a
- * PIVOT without a list: it reads the column and makes a type of its values, which would stay with
- * the connection; so the values are taken from there, and the type goes.
+ * Fills in the IN lists that {@link PivotLists} marked as unknown. When DuckDB plans a PIVOT
+ * without a list, it reads the column and creates an enum type from its values. This class reads
+ * the values from that type and then drops the type, which would otherwise remain on the pooled
+ * connection.
  */
 final class PivotValues {
   private static final String TYPES =
@@ -24,7 +25,7 @@ final class PivotValues {
 
   private PivotValues() {}
 
-  /** Edits that let {@link #fill} replace each unknown list of a query's text. */
+  /** Returns edits that mark each unknown list in a query for {@link #fill} to replace. */
   static List<EditedText.Edit> places(String text) {
     List<EditedText.Edit> places = new ArrayList<>();
     int at = text.indexOf(PivotLists.UNKNOWN);
@@ -40,22 +41,22 @@ final class PivotValues {
     return " IN ('\u0002" + index + "')";
   }
 
-  /** Tells a failure of a text that stood behind some other chars. */
+  /** Translates an error in SQL text that was run with a prefix of {@code before} characters. */
   @FunctionalInterface
   interface Failures {
     WeirException of(SQLException failure, EditedText text, int before);
   }
 
   /**
-   * The text with the values in their places.
+   * Returns the text with each unknown list replaced by its values.
    *
-   * @param original what {@code text} was made of
+   * @param original the text from which {@code text} was derived
    */
   static EditedText fill(
       DuckDBConnection connection, String original, EditedText text, Failures failures) {
     EditedText filled = text;
     for (int i = 0; filled.text().contains(mark(i)); i++) {
-      // One at a time, so that it is certain whose values they are.
+      // Resolve one list at a time, so that the enum type belongs unambiguously to that list.
       EditedText open = filled.replacing(original, mark(i), "");
       try {
         filled = filled.replacing(original, mark(i), values(connection, open.text()));
@@ -76,7 +77,7 @@ final class PivotValues {
           values.add(SqlText.string(made.getString(1)));
         }
       }
-      // Without any, the engine answers with the other columns alone.
+      // With no values, omit the list; DuckDB then returns only the other columns.
       return values.isEmpty() ? "" : " IN (" + String.join(", ", values) + ")";
     } finally {
       drop(connection);

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Row filters and column masks as SQL. An expression that cannot be used closes the table, it never
- * opens it. Thread-safe.
+ * Converts row filters and column masks to SQL. Fails closed: an invalid expression denies access
+ * to the table. Thread-safe.
  */
 public final class PolicyExpressions {
   private static final int CACHED_MAX = 2_000;
@@ -28,20 +28,22 @@ public final class PolicyExpressions {
     this.parser = parser;
   }
 
-  /** {@code WHERE …}, or nothing when every row is seen. */
+  /** Returns the policy's {@code WHERE …} clause, or an empty string if all rows are visible. */
   String rowFilter(RelationName relation, Policy policy) {
     String predicate = predicate(relation, policy);
     return predicate.isEmpty() ? "" : " WHERE (" + predicate + ")";
   }
 
-  /** What rows have to meet to be seen; empty when every row is. */
+  /**
+   * Returns the predicate that visible rows satisfy, or an empty string if all rows are visible.
+   */
   String predicate(RelationName relation, Policy policy) {
     return policy.getRowFiltersList().stream()
         .map(filter -> check(relation, filter))
         .collect(Collectors.joining(" OR "));
   }
 
-  /** What is seen in the place of columns, by column. */
+  /** Returns the mask expression of each masked column, by column name. */
   Map<String, String> masks(RelationName relation, Policy policy) {
     Map<String, String> masks = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     policy
@@ -50,13 +52,17 @@ public final class PolicyExpressions {
     return masks;
   }
 
-  /** The syntax tree of an expression, inside of {@code SELECT (…)}. */
+  /** Returns the syntax tree of an expression, wrapped in {@code SELECT (…)}. */
   private ParsedStatement parsed(String expression) {
-    // The line break ends a comment, which would otherwise swallow what follows.
+    // The line break ends any trailing comment, which would otherwise swallow the closing
+    // parenthesis.
     return checked.get(expression, text -> parser.parse("SELECT (" + text + "\n)"));
   }
 
-  /** As {@link #parsed}, or null when the expression cannot be read, which closes its table. */
+  /**
+   * Like {@link #parsed}, but returns null for an invalid expression. Access to its table is then
+   * denied.
+   */
   public @Nullable ParsedStatement find(String expression) {
     try {
       return parsed(expression);
@@ -85,8 +91,11 @@ public final class PolicyExpressions {
   private static WeirException closed(RelationName relation, @Nullable WeirException cause) {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
-        "a row filter or column mask of " + relation + " cannot be used, so nothing of it is shown",
-        "An administrator has to mend the role: expressions use columns of the table and no subqueries.",
+        "access to "
+            + relation
+            + " is denied because one of its row filters or column masks is invalid",
+        "Ask an administrator to fix the role: expressions may use only columns of the "
+            + "table, and no subqueries.",
         cause);
   }
 }
