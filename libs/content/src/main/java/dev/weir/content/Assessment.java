@@ -9,15 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was found out about a resource that somebody wants to store.
+ * The result of validating a resource before it is stored.
  *
- * @param title for people
- * @param folder breadcrumb; null: none
- * @param parts charts or cells
- * @param relations tables and views that it reads, {@code namespace.table}, sorted
- * @param problems everything that is wrong; it is stored only when there is nothing
- * @param status what its status shall be, without conditions
- * @param sharing who else may see and change it, with role names instead of ids
+ * @param folder folder path shown as a breadcrumb, or null
+ * @param parts number of charts or cells
+ * @param relations sorted {@code namespace.table} names of the relations that the resource reads
+ * @param problems all validation problems; the resource is stored only if there are none
+ * @param status the status to store, without conditions
+ * @param sharing the roles that may view and edit the resource, by name rather than ID
  */
 public record Assessment(
     String title,
@@ -28,7 +27,7 @@ public record Assessment(
     JsonNode status,
     Sharing sharing) {
 
-  /** Who may see and change an object with these grants. */
+  /** Converts a resource's grants to its reader and editor roles. */
   public static Sharing sharing(List<ContentGrant> grants) {
     return new Sharing(
         grants.stream().map(ContentGrant::role).toList(),
@@ -38,7 +37,7 @@ public record Assessment(
             .toList());
   }
 
-  /** The same of an object that everybody may see. */
+  /** Creates a result for an object that all users may view. */
   public Assessment(
       String title,
       @Nullable String folder,

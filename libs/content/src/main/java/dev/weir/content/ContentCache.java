@@ -14,11 +14,11 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Content of one kind in memory, parsed. What this process changes is seen at once; what another
- * web server changes, after {@code recheckMillis}, when the stored version is compared.
- * Thread-safe.
+ * An in-memory cache of parsed content of one kind. Changes made by this process are visible
+ * immediately. Changes made by other web servers are visible after {@code recheckMillis}, when the
+ * stored version is checked again. Thread-safe.
  *
- * @param <T> what the resource is parsed to
+ * @param <T> the parsed form of the resource
  */
 public final class ContentCache<T> {
   private static final long OBJECTS_MAX = 2_000;
@@ -48,16 +48,15 @@ public final class ContentCache<T> {
   }
 
   /**
-   * An object.
+   * A cached object.
    *
-   * @param stored as it is in the database
-   * @param parsed made from it, once for each version
+   * @param stored the object as stored in the database
+   * @param parsed the parsed form, computed once per version
    */
   public record Entry<T>(StoredContent stored, T parsed) {}
 
   private record Held<V>(V value, long checkedAtMillis) {}
 
-  /** The object of that slug. */
   public Optional<Entry<T>> find(String tenant, String slug) {
     ContentKey key = new ContentKey(tenant, kind, slug);
     long now = clock.millis();
@@ -79,7 +78,7 @@ public final class ContentCache<T> {
     return loaded;
   }
 
-  /** Every object of the tenant without its resource, by slug. */
+  /** Lists summaries of the tenant's objects, sorted by slug. */
   public List<ContentSummary> list(String tenant) {
     long now = clock.millis();
     Held<List<ContentSummary>> held = lists.getIfPresent(tenant);
@@ -91,7 +90,7 @@ public final class ContentCache<T> {
     return loaded;
   }
 
-  /** Forgets an object that this process has just changed. */
+  /** Invalidates an object that this process has just changed. */
   public void forget(ContentKey key) {
     objects.invalidate(key);
     lists.invalidate(key.tenant());

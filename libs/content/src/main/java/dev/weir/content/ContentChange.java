@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The circumstances of a write of a dashboard, notebook or report.
+ * The options for writing a dashboard, notebook or report.
  *
- * @param seen the version that the caller has read; empty: any
- * @param beside stored in the same transaction when another version is replaced
- * @param authorIds the users who made the change, which the caller may only be saving for them
+ * @param seen the expected current version; empty to overwrite any version
+ * @param beside additional data to store in the same transaction when a version is replaced
+ * @param authorIds the users who made the change; the caller may merely be saving on their behalf
  */
 public record ContentChange(OptionalLong seen, StoredBeside beside, List<String> authorIds) {
-  /** A change that the caller made. */
+  /** Creates a change whose only author is the caller. */
   public static ContentChange by(Caller caller, OptionalLong seen, StoredBeside beside) {
     return new ContentChange(seen, beside, List.of(caller.id()));
   }

@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Stores and deletes dashboards and notebooks: who may, at which version, and what becomes of the
- * status. Thread-safe.
+ * Stores and deletes dashboards and notebooks. Enforces permissions and version preconditions, and
+ * maintains the status. Thread-safe.
  */
 public final class ContentWriter {
-  /** So often a write without a version is tried again when others write at the same time. */
+  /**
+   * Maximum number of attempts for an unconditional write that conflicts with concurrent writes.
+   */
   private static final int ATTEMPTS_MAX = 20;
 
   private final ContentRepository repository;
@@ -43,11 +45,12 @@ public final class ContentWriter {
   }
 
   /**
-   * Stores a resource that was assessed. Nothing is written when it is what is stored already.
+   * Stores a validated resource, skipping the write if it is unchanged. On failure the stored
+   * version is unchanged.
    *
-   * @throws WeirException INVALID_RESOURCE with every problem, TABLE_NOT_FOUND when all of them are
-   *     tables that are not there, PERMISSION_DENIED, COMMIT_CONFLICT when the stored version is
-   *     not the one that the caller has read; the old one stays
+   * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, PERMISSION_DENIED, or COMMIT_CONFLICT if the stored version is not the
+   *     expected one
    */
   public StoredContent put(
       Caller caller,
@@ -60,14 +63,14 @@ public final class ContentWriter {
       refuse(assessment);
       StoredContent stored = write(caller, key, resource, assessment, change);
       if (key.kind() == ContentKind.NOTEBOOK) {
-        // It is saved while somebody types.
+        // Notebooks are autosaved during typing, so deduplicate their audit entries.
         audit.recordOnce(caller, "apply", label, AuditLog.OK);
       } else {
         audit.record(caller, "apply", label, AuditLog.OK);
       }
       return stored;
     } catch (WeirException e) {
-      // What is refused is noted where every refusal is: at the door.
+      // Permission denials are audited centrally by the HTTP layer.
       if (e.code() != ErrorCode.PERMISSION_DENIED) {
         audit.record(caller, "apply", label, e.code().name());
       }
@@ -76,9 +79,9 @@ public final class ContentWriter {
   }
 
   /**
-   * Whether {@link #put} of any version would be refused, without a write and without a trace.
+   * Performs a dry run of {@link #put} without a version check, a write or an audit entry.
    *
-   * @throws WeirException as {@link #put} does
+   * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, ContentKey key, Assessment assessment) {
     refuse(assessment);
@@ -104,7 +107,7 @@ public final class ContentWriter {
   }
 
   /**
-   * Lets pass who may see the object.
+   * Checks that the caller may view the object.
    *
    * @throws WeirException PERMISSION_DENIED
    */
@@ -119,11 +122,11 @@ public final class ContentWriter {
               ? "It was shared with an earlier role of the same name as yours. Ask "
                   + summary.owner()
                   + " to remove the role and add it again."
-              : "Ask " + summary.owner() + ", whose it is, or an administrator.");
+              : "Ask its owner, " + summary.owner() + ", or an administrator for access.");
     }
   }
 
-  /** The failure for an object that is not there. */
+  /** Creates the error for an object that does not exist. */
   public static WeirException notFound(ContentKey key) {
     return notFound(key.kind(), key.slug());
   }
@@ -132,7 +135,7 @@ public final class ContentWriter {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
         "There is no " + kind.label() + " '" + slug + "'.",
-        "GET /api/v1/" + kind.label() + "s lists them.");
+        "List the available names with GET /api/v1/" + kind.label() + "s.");
   }
 
   private StoredContent write(
@@ -200,7 +203,10 @@ public final class ContentWriter {
     return done ? Optional.of(content) : Optional.empty();
   }
 
-  /** Whoever may change an object does not decide who else may. */
+  /**
+   * Checks that the caller may edit the object. Only the owner or an administrator may change its
+   * grants.
+   */
   private static void checkEditor(Caller caller, StoredContent old, Assessment assessment) {
     if (!old.summary().mayEdit(caller)) {
       checkOwner(caller, old);
@@ -209,12 +215,12 @@ public final class ContentWriter {
         && !old.summary().sharing().names().equals(assessment.sharing())) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Who may see and change the "
+          "Sharing of the "
               + old.key().kind().label()
-              + " is for "
+              + " can only be changed by its owner, "
               + old.summary().owner()
-              + " to say.",
-          "Leave 'grants' as they are, or ask them or an administrator.");
+              + ".",
+          "Leave 'grants' unchanged, or ask the owner or an administrator.");
     }
   }
 
@@ -229,7 +235,7 @@ public final class ContentWriter {
               + "' belongs to "
               + old.summary().owner()
               + ".",
-          "Ask them or an administrator, or store it under another name.");
+          "Ask the owner or an administrator, or save it under another name.");
     }
   }
 
@@ -242,7 +248,7 @@ public final class ContentWriter {
   private static WeirException conflict(ContentKey key) {
     return new WeirException(
         ErrorCode.COMMIT_CONFLICT,
-        "Somebody else changed the " + key.kind().label() + " '" + key.slug() + "' meanwhile.",
-        "Read it again, apply your change to that, and send its version as If-Match.");
+        "The " + key.kind().label() + " '" + key.slug() + "' was changed concurrently.",
+        "Reload it, reapply your change, and send the new version as If-Match.");
   }
 }

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * The fields of a resource that determine what it executes, when, and for whom. Only a change of
- * these makes a user its author: an owner who renames or unshares a notebook must not lend it
- * permissions. Pure.
+ * Compares the fields of a resource that determine what it executes, when, and for whom. Only
+ * changing these fields makes a user the author: an owner who renames or unshares a notebook must
+ * not thereby grant it their privileges. Pure functions.
  */
 final class ExecutableSpec {
   private static final List<String> PRESENTATION =
@@ -16,13 +16,13 @@ final class ExecutableSpec {
 
   private ExecutableSpec() {}
 
-  /** Whether two stored documents execute the same. */
+  /** Returns whether two stored documents have the same executable fields. */
   static boolean isSame(ObjectNode first, ObjectNode second) {
     return of(first).equals(of(second));
   }
 
   private static JsonNode of(ObjectNode document) {
-    // Parsed again, because numbers of different Java types are not equal.
+    // Parse again because equal numbers of different Java types do not compare as equal.
     ObjectNode spec = ResourceDocument.read(document.path("spec").toString()).remove(PRESENTATION);
     if (spec.remove("cells") instanceof ArrayNode cells) {
       ArrayNode statements = spec.putArray("cells");

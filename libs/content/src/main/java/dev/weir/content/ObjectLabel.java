@@ -2,12 +2,14 @@ package dev.weir.content;
 
 import dev.weir.database.ContentKind;
 
-/** Objects as people read them in the audit log: {@code Dashboard default/on-time}. */
+/** Formats object names for the audit log, such as {@code Dashboard default/on-time}. */
 public final class ObjectLabel {
   private ObjectLabel() {}
 
   /**
-   * @param slug of an object that is there
+   * Returns the label of an object.
+   *
+   * @param slug the slug of an existing object
    */
   public static String of(ContentKind kind, String slug) {
     String label = kind.label();

@@ -15,32 +15,32 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of a stored resource: what was given, with the metadata and the status that an API
- * server and a reconciler would add. Pure functions.
+ * Builds the JSON of a stored resource: the submitted resource plus the metadata and status that an
+ * API server and a reconciler would add. Pure functions.
  */
 public final class ResourceDocument {
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
 
   private ResourceDocument() {}
 
-  /** A document from the database. */
+  /** Parses a document from the database. */
   public static ObjectNode read(String json) {
     try {
       return (ObjectNode) MAPPER.readTree(json);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored resource is not JSON", e);
+      throw new IllegalStateException("a stored resource is not valid JSON", e);
     }
   }
 
   /**
-   * What is to be stored.
+   * Builds the document to store.
    *
-   * @param given with metadata and spec; not changed
-   * @param old what is stored now; null when there is nothing
+   * @param given the submitted metadata and spec; not modified
+   * @param old the currently stored document, or null
    * @param slug the resource's name
-   * @param status without conditions
-   * @param version of the new document
-   * @param now of the change
+   * @param status the status, without conditions
+   * @param version version of the new document
+   * @param now time of the change
    */
   static ObjectNode build(
       ObjectNode given,
@@ -76,7 +76,7 @@ public final class ResourceDocument {
     return document;
   }
 
-  /** Whether storing {@code next} instead of {@code old} would change anything but the version. */
+  /** Returns whether two documents are equal apart from their resource version. */
   static boolean isSame(ObjectNode old, ObjectNode next) {
     ObjectNode withOldVersion = next.deepCopy();
     ((ObjectNode) withOldVersion.path("metadata"))
@@ -117,9 +117,9 @@ public final class ResourceDocument {
 
   private static String message(ConditionType type) {
     return switch (type) {
-      case READY -> "Stored and shown in the app.";
-      case ACCEPTED -> "The specification makes sense.";
-      case RESOLVED_REFS -> "Every table and column that it names is there.";
+      case READY -> "The resource is stored and available in the web UI.";
+      case ACCEPTED -> "The specification is valid.";
+      case RESOLVED_REFS -> "All referenced tables and columns exist.";
       default -> throw new IllegalArgumentException(type.text());
     };
   }

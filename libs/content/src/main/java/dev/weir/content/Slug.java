@@ -7,18 +7,17 @@ import dev.weir.crds.Patterns;
 import java.util.regex.Pattern;
 
 /**
- * The name of a dashboard or notebook in paths: {@code NAME}, or {@code NAMESPACE~NAME} outside the
- * namespace {@code default}.
- *
- * @param namespace of the resource
- * @param name of the resource
+ * The identifier of a dashboard or notebook in URLs: {@code NAME} in the {@code default} namespace,
+ * otherwise {@code NAMESPACE~NAME}.
  */
 public record Slug(String namespace, String name) {
   private static final char SEPARATOR = '~';
   private static final Pattern OBJECT_NAME = Pattern.compile(Patterns.OBJECT_NAME);
 
   /**
-   * @throws WeirException RESOURCE_NOT_FOUND when no object can have that slug
+   * Parses a slug.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND if the slug is malformed
    */
   public static Slug parse(String text) {
     int separator = text.indexOf(SEPARATOR);
@@ -29,19 +28,19 @@ public record Slug(String namespace, String name) {
     if (!isObjectName(slug.namespace) || !isObjectName(slug.name) || !slug.text().equals(text)) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
-          "No object can be called '" + abbreviate(text) + "'.",
-          "Names have lower-case letters, digits, '-' and '.'; outside the namespace 'default' write"
-              + " NAMESPACE~NAME.");
+          "'" + abbreviate(text) + "' is not a valid object name.",
+          "Use lowercase letters, digits, '-' and '.'. For a namespace other than "
+              + "'default', write NAMESPACE~NAME.");
     }
     return slug;
   }
 
-  /** As it is written in a path. */
+  /** Returns the form used in URLs. */
   public String text() {
     return namespace.equals(ApiGroup.DEFAULT_NAMESPACE) ? name : namespace + SEPARATOR + name;
   }
 
-  /** As it is written in messages and origins: {@code namespace/name}. */
+  /** Returns the form used in messages and query origins, {@code namespace/name}. */
   public String label() {
     return namespace + "/" + name;
   }

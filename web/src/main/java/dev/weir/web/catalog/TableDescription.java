@@ -15,7 +15,10 @@ import org.apache.iceberg.view.SQLViewRepresentation;
 import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a relation is, from its metadata, as far as the policy lets it be known. */
+/**
+ * Builds the API description of a relation from its metadata, omitting statistics that the caller's
+ * policy hides.
+ */
 final class TableDescription {
   private static final String DIALECT = "duckdb";
 
@@ -79,7 +82,7 @@ final class TableDescription {
       List<TableColumn> columns,
       List<UsedBy> usedBy) {
     if (view == null) {
-      throw new IllegalStateException("neither table nor view");
+      throw new IllegalStateException("relation metadata has neither a table nor a view");
     }
     SQLViewRepresentation definition = view.sqlFor(DIALECT);
     return new TableAnswer(
@@ -148,7 +151,10 @@ final class TableDescription {
         .toList();
   }
 
-  /** As SQL writes it: Iceberg's {@code bucket[16]} of id is {@code bucket(16, id)}. */
+  /**
+   * Formats partition fields in SQL syntax. For example, Iceberg's {@code bucket[16]} on {@code id}
+   * becomes {@code bucket(16, id)}.
+   */
   private static List<String> partitioning(Table table) {
     return table.spec().fields().stream()
         .filter(field -> !field.transform().isVoid())

@@ -23,16 +23,16 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** The data files of a snapshot as a table's page shows them. */
+/** Lists the data files of a snapshot for the table page. */
 final class TableFiles {
   private static final Comparator<DataFile> BY_PATH = Comparator.comparing(DataFile::location);
 
   private TableFiles() {}
 
   /**
-   * The first {@code limit} by path.
+   * Returns the first {@code limit} files in path order.
    *
-   * @throws WeirException BAD_REQUEST when the table has no such snapshot
+   * @throws WeirException BAD_REQUEST if the snapshot does not exist
    */
   static List<FileEntry> list(
       VisibleRelation relation, Table table, @Nullable String snapshotId, int limit) {
@@ -41,7 +41,7 @@ final class TableFiles {
     if (snapshot == null) {
       return List.of();
     }
-    // The greatest path on top, so that only the limit is ever held.
+    // Use a max-heap so that only the first `limit` files are held in memory.
     PriorityQueue<DataFile> first = new PriorityQueue<>(BY_PATH.reversed());
     try (CloseableIterable<FileScanTask> tasks =
         LocationGuard.listEntries(
@@ -65,13 +65,13 @@ final class TableFiles {
     try {
       snapshot = table.snapshot(Long.parseLong(snapshotId));
     } catch (NumberFormatException expected) {
-      // Answered like an id that is not there.
+      // Treat a malformed ID like an unknown snapshot.
     }
     if (snapshot == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The table " + relation.qualifiedName() + " has no snapshot " + snapshotId + ".",
-          "…/snapshots lists them.");
+          "List the table's snapshots with GET …/snapshots.");
     }
     return snapshot;
   }
@@ -87,7 +87,10 @@ final class TableFiles {
         bounds(relation, schema, file.upperBounds()));
   }
 
-  /** Folders of partitions tell their values, which not every caller may see. */
+  /**
+   * Returns the file's path, or only its name if partition directories would reveal values hidden
+   * from the caller.
+   */
   private static String path(VisibleRelation relation, Table table, DataFile file) {
     boolean open =
         table.specs().get(file.specId()).fields().stream()

@@ -4,18 +4,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the manifests of one snapshot say about the columns, all data files together.
+ * Column statistics of one snapshot, aggregated from its manifests.
  *
- * @param columns by field id; empty when there are too many files to add up
+ * @param columns statistics by field ID; empty if the table has too many files to aggregate
  */
 record TableProfile(Map<Integer, ColumnProfile> columns) {
   static final TableProfile EMPTY = new TableProfile(Map.of());
 
   /**
-   * @param min smallest value in Iceberg's representation; null when a file does not say
-   * @param max as {@code min}
-   * @param nullCount null when a file does not say
-   * @param bytes compressed; null when a file does not say
+   * Statistics of one column. Each value is null if any data file lacks it.
+   *
+   * @param min lower bound in Iceberg's internal representation
+   * @param max upper bound in Iceberg's internal representation
+   * @param bytes compressed size
    */
   record ColumnProfile(
       @Nullable Object min, @Nullable Object max, @Nullable Long nullCount, @Nullable Long bytes) {}

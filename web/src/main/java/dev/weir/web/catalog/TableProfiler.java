@@ -19,9 +19,12 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up what the manifests of a snapshot say about each column. */
+/** Aggregates per-column statistics from the manifests of a snapshot. */
 final class TableProfiler {
-  /** Tables of more data files are not added up: reading their manifests would take seconds. */
+  /**
+   * Tables with more data files are not profiled because reading their manifests would take
+   * seconds.
+   */
   static final int FILES_MAX = 5_000;
 
   private TableProfiler() {}
@@ -53,7 +56,10 @@ final class TableProfiler {
     return Long.parseLong(snapshot.summary().getOrDefault("total-data-files", "0"));
   }
 
-  /** One column, file by file. What one file does not say is unknown for all. */
+  /**
+   * Accumulates one column's statistics. A statistic that is missing from any file is unknown for
+   * the table.
+   */
   private static final class Sum {
     private final int id;
     private final Type type;
@@ -78,7 +84,7 @@ final class TableProfiler {
       ByteBuffer low = get(file.lowerBounds());
       ByteBuffer high = get(file.upperBounds());
       if (low == null || high == null) {
-        // A file without a single value has no bounds, and does not spoil those of the others.
+        // A file with only NULLs has no bounds, but does not invalidate the bounds of other files.
         boundsKnown &= fileNulls != null && fileNulls == file.recordCount();
         return;
       }

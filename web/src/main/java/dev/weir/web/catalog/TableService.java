@@ -26,9 +26,9 @@ import java.util.List;
 import org.apache.iceberg.Table;
 import org.jspecify.annotations.Nullable;
 
-/** One table or view: what it is, its snapshots, files and first rows. Thread-safe. */
+/** Serves the details, snapshots, files and sample rows of a table or view. Thread-safe. */
 public final class TableService {
-  /** Snapshots, files or rows that one call may ask for. */
+  /** Maximum number of snapshots, files or rows per request. */
   public static final int LIMIT_MAX = 1_000;
 
   private static final long PROFILES_MAX = 500;
@@ -58,6 +58,8 @@ public final class TableService {
   }
 
   /**
+   * Returns the details of a table or view and records the visit.
+   *
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND
    */
   public TableAnswer read(Caller caller, String namespace, String name) {
@@ -66,17 +68,17 @@ public final class TableService {
     return answer(caller, loaded);
   }
 
-  /** As {@link #read}, but records neither a visit nor an audit entry. For reconcilers. */
+  /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
   public TableAnswer readWithoutVisit(Caller caller, String namespace, String name) {
     return answer(caller, catalog.load(caller, namespace, name));
   }
 
   /**
-   * Changes what is said of a table or view and its columns.
+   * Updates the descriptions, owner and tags of a table or view and its columns.
    *
-   * @return the table as it is then
+   * @return the updated table
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, COLUMN_NOT_FOUND, PERMISSION_DENIED
-   *     to who may not change the table, BAD_REQUEST, COMMIT_CONFLICT
+   *     without the ALTER privilege, BAD_REQUEST, COMMIT_CONFLICT
    */
   public TableAnswer describe(
       Caller caller, String namespace, String name, DescriptionRequest wanted) {
@@ -95,12 +97,12 @@ public final class TableService {
   }
 
   /**
-   * A table, or a column of it, that somebody may drop. Names are as the catalog spells them.
+   * A table or column that the caller is authorized to drop, with canonical names.
    *
-   * @param column null: the whole table
+   * @param column null for the whole table
    */
   public record Droppable(String namespace, String name, @Nullable String column) {
-    /** {@code namespace.table}. */
+    /** Returns the table name as {@code namespace.table}. */
     public String table() {
       return namespace + "." + name;
     }
@@ -113,11 +115,11 @@ public final class TableService {
   }
 
   /**
-   * Looks whether the caller may drop a table or column.
+   * Resolves a table or column and checks that the caller may drop it.
    *
-   * @param column null: the whole table
+   * @param column null for the whole table
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, COLUMN_NOT_FOUND,
-   *     PERMISSION_DENIED, BAD_REQUEST when a Table resource would make it again
+   *     PERMISSION_DENIED, or BAD_REQUEST if a Table resource manages the table
    */
   public Droppable findDroppable(
       Caller caller, String namespace, String name, @Nullable String column) {
@@ -127,14 +129,17 @@ public final class TableService {
     if (Remarks.isManaged(loaded.metadata().properties())) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          relation.qualifiedName() + " follows a Table resource, which would make it again.",
-          "Change or delete the resource first: in its file, in Git or with kubectl.");
+          relation.qualifiedName() + " is managed by a Table resource, which would undo the drop.",
+          "First change or delete the Table resource in its file, in Git or with kubectl.");
     }
     String found = column == null ? null : loaded.metadata().findColumn(column).name();
     return new Droppable(relation.namespace(), relation.name(), found);
   }
 
-  /** Drops it as SQL does, whatever uses it. The gateway audits the statement. */
+  /**
+   * Drops the table or column with SQL, without checking for dependents. The gateway audits the
+   * statement.
+   */
   public void drop(Caller caller, Droppable wanted) {
     String table = SqlText.table(wanted.namespace(), wanted.name());
     String sql =
@@ -155,7 +160,7 @@ public final class TableService {
         relation, loaded.metadata(), profile, content.listUsedBy(caller, relation.qualifiedName()));
   }
 
-  /** The snapshots, newest first; none for a view. */
+  /** Lists the snapshots, newest first. Returns an empty list for a view. */
   public List<SnapshotEntry> listSnapshots(
       Caller caller, String namespace, String name, int limit) {
     checkLimit(limit);
@@ -167,9 +172,9 @@ public final class TableService {
   }
 
   /**
-   * The data files of a snapshot, by path; none for a view.
+   * Lists the data files of a snapshot in path order. Returns an empty list for a view.
    *
-   * @param snapshot id as text; null: the current one
+   * @param snapshot the snapshot ID; null for the current snapshot
    */
   public List<FileEntry> listFiles(
       Caller caller, String namespace, String name, int limit, @Nullable String snapshot) {
@@ -179,7 +184,7 @@ public final class TableService {
     return table == null ? List.of() : TableFiles.list(loaded.relation(), table, snapshot, limit);
   }
 
-  /** The first rows, under the caller's policy. */
+  /** Returns the first rows, with the caller's row filters and column masks applied. */
   public EncodedRows sample(Caller caller, String namespace, String name, int limit) {
     checkLimit(limit);
     VisibleRelation relation = catalog.load(caller, namespace, name).relation();
@@ -193,7 +198,7 @@ public final class TableService {
     if (limit < 1 || limit > LIMIT_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'limit' is " + limit + ".",
+          "'limit' is out of range: " + limit + ".",
           "Use a number from 1 to " + LIMIT_MAX + ".");
     }
   }

@@ -9,11 +9,11 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshots of a table as its page shows them. */
+/** Lists the snapshots of a table for the table page. */
 final class TableSnapshots {
   private TableSnapshots() {}
 
-  /** At most {@code limit}, newest first. */
+  /** Returns at most {@code limit} snapshots, newest first. */
   static List<SnapshotEntry> list(Table table, int limit, boolean rowCountsHidden) {
     Snapshot current = table.currentSnapshot();
     List<Snapshot> all = new ArrayList<>();

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one principal may know of in the catalog. Immutable.
+ * The part of the catalog that is visible to one principal. Immutable.
  *
- * @param namespaces sorted, levels joined by dots
- * @param relations by {@code namespace.table}, sorted
- * @param version grows with every change of the catalog
+ * @param namespaces sorted namespace names, with levels joined by dots
+ * @param relations relations keyed and sorted by {@code namespace.table}
+ * @param version increases with every catalog change
  */
 record VisibleCatalog(
     List<String> namespaces, Map<String, VisibleRelation> relations, long version) {
@@ -34,7 +34,7 @@ record VisibleCatalog(
     return new VisibleCatalog(new ArrayList<>(namespaces), relations, response.getVersion());
   }
 
-  /** The relation of that name; SQL names differ in case only when they are told apart by it. */
+  /** Finds a relation by name, preferring an exact match over a case-insensitive one. */
   Optional<VisibleRelation> find(String namespace, String name) {
     VisibleRelation exact = relations.get(namespace + "." + name);
     if (exact != null) {

@@ -11,14 +11,13 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /**
- * A table or view that a principal may know of.
+ * A table or view that is visible to a principal.
  *
- * @param namespace levels joined by dots
- * @param name without the namespace
- * @param type table or view
- * @param uuid stays the same when it is renamed
- * @param metadataLocation immutable: the same location always holds the same bytes
- * @param policy what the principal may do with it and see of it
+ * @param namespace namespace levels joined by dots
+ * @param name name without the namespace
+ * @param uuid stable across renames
+ * @param metadataLocation location of the metadata file, whose content is immutable
+ * @param policy the principal's privileges, row filters and column masks
  */
 record VisibleRelation(
     String namespace,
@@ -38,46 +37,56 @@ record VisibleRelation(
         relation.getPolicy());
   }
 
-  /** {@code namespace.table}. */
+  /** Returns the name as {@code namespace.table}. */
   String qualifiedName() {
     return namespace + "." + name;
   }
 
-  /** As Iceberg names it. */
   TableIdentifier identifier() {
     return TableIdentifier.of(Namespace.of(namespace.split("\\.")), name);
   }
 
-  /** Whether its columns and properties may be changed. */
+  /** Returns whether the principal may change the relation's columns and properties. */
   boolean isAlterable() {
     return policy.getPrivilegesList().contains(Privilege.ALTER);
   }
 
   /**
-   * @throws WeirException PERMISSION_DENIED without that privilege
+   * Checks that the principal has a privilege on this relation.
+   *
+   * @throws WeirException PERMISSION_DENIED otherwise
    */
   void require(Privilege privilege) {
     if (!policy.getPrivilegesList().contains(privilege)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "You have no privilege " + privilege + " on " + qualifiedName() + ".",
-          "Ask an administrator for: GRANT " + privilege + " ON " + qualifiedName() + " TO ROLE …");
+          "You do not have the " + privilege + " privilege on " + qualifiedName() + ".",
+          "Ask an administrator to run: GRANT "
+              + privilege
+              + " ON "
+              + qualifiedName()
+              + " TO ROLE …");
     }
   }
 
-  /** Whether it may be read without a row filter or column mask. */
+  /** Returns whether the principal may read the relation without a row filter or column mask. */
   boolean isUnrestricted() {
     return policy.getPrivilegesList().contains(Privilege.SELECT)
         && !hasRowFilter()
         && policy.getColumnMasksCount() == 0;
   }
 
-  /** Whether a row filter applies, which must also hide the row counts in the metadata. */
+  /**
+   * Returns whether a row filter applies. If so, row counts from the metadata must be hidden too.
+   */
   boolean hasRowFilter() {
     return policy.getRowFiltersCount() > 0;
   }
 
-  /** Whether what the metadata says about values may be shown: a row filter hides rows. */
+  /**
+   * Returns whether the column's statistics may be shown. They would leak values hidden by a row
+   * filter or mask.
+   */
   boolean showsBounds(String column) {
     return policy.getRowFiltersCount() == 0 && !policy.containsColumnMasks(column);
   }

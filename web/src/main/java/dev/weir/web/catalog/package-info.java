@@ -1,4 +1,4 @@
-/** What tables there are and what their metadata says. */
+/** Catalog browsing: tables, views and their Iceberg metadata. */
 @NullMarked
 package dev.weir.web.catalog;
 

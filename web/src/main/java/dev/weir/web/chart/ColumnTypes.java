@@ -3,7 +3,7 @@ package dev.weir.web.chart;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What values of an SQL type can be used for. Pure functions. */
+/** Classifies SQL type names for use in charts and filters. Pure functions. */
 public final class ColumnTypes {
   private static final Pattern NUMERIC =
       Pattern.compile(
@@ -12,12 +12,12 @@ public final class ColumnTypes {
 
   private ColumnTypes() {}
 
-  /** Whether its values are numbers. */
+  /** Returns whether the type is numeric. */
   public static boolean isNumber(String type) {
     return NUMERIC.matcher(type.toUpperCase(Locale.ROOT)).matches();
   }
 
-  /** Whether its values are days or points in time. */
+  /** Returns whether the type is a date or timestamp. */
   public static boolean isTime(String type) {
     return TEMPORAL.matcher(type.toUpperCase(Locale.ROOT)).matches();
   }

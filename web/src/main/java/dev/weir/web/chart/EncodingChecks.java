@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the columns that a chart names are among those of its rows, and can be drawn. Pure. */
+/**
+ * Checks that the columns referenced by a chart exist in its query result and have suitable types.
+ * Has no side effects.
+ */
 public final class EncodingChecks {
   private final String path;
   private final String chart;
@@ -31,10 +34,10 @@ public final class EncodingChecks {
   }
 
   /**
-   * Every problem.
+   * Returns all problems with the chart's column references.
    *
-   * @param path of the chart in its resource
-   * @param columns of its rows
+   * @param path field path of the chart in its resource
+   * @param columns columns of the chart's query result
    */
   public static List<Problem> check(String path, Chart chart, List<ResultColumn> columns) {
     EncodingChecks checks = new EncodingChecks(path, chart.name(), columns);
@@ -68,7 +71,7 @@ public final class EncodingChecks {
     }
   }
 
-  /** The types that are not listed draw a text that reads as a number, too. */
+  /** Checks column types. Chart types that are not listed also accept numeric strings. */
   private void kinds(ChartType type, Encoding encoding) {
     switch (type) {
       case POINT_MAP -> {
@@ -95,20 +98,22 @@ public final class EncodingChecks {
   private void number(String field, @Nullable String name) {
     String type = name == null ? null : types.get(name);
     if (type != null && !ColumnTypes.isNumber(type)) {
-      problems.add(unfit(field, name, type, "name a column of numbers"));
+      problems.add(unfit(field, name, type, "specify a numeric column"));
     }
   }
 
   private void time(String field, @Nullable String name) {
     String type = name == null ? null : types.get(name);
     if (type != null && !ColumnTypes.isTime(type)) {
-      problems.add(unfit(field, name, type, "name a column of dates or timestamps"));
+      problems.add(unfit(field, name, type, "specify a date or timestamp column"));
     }
   }
 
   private Problem unfit(String field, String name, String type, String hint) {
     return Problem.of(
-        path + "." + field, "chart \"" + chart + "\": \"" + name + "\" is of type " + type, hint);
+        path + "." + field,
+        "chart \"" + chart + "\": column \"" + name + "\" has unsupported type " + type,
+        hint);
   }
 
   private void field(String field, @Nullable String name) {
@@ -116,9 +121,9 @@ public final class EncodingChecks {
       problems.add(
           Problem.of(
               path + "." + field,
-              "chart \"" + chart + "\": there is no column \"" + name + "\" in its rows",
+              "chart \"" + chart + "\": the query result has no column \"" + name + "\"",
               Suggestion.hint(name, columns)
-                  .orElse("its rows have " + String.join(", ", columns))));
+                  .orElse("available columns: " + String.join(", ", columns))));
     }
   }
 }

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Asks the gateway whether the statements of a resource would run, and what they return, without
- * running them. One for each resource; not thread-safe.
+ * Validates a resource's statements through the gateway and determines their result columns,
+ * without running them. Use one instance per resource. Not thread-safe.
  */
 public final class QueryChecks {
   private static final String SELECT = "SELECT";
@@ -32,8 +32,10 @@ public final class QueryChecks {
   private final TreeSet<String> relations = new TreeSet<>();
 
   /**
-   * @param describer asks the gateway
-   * @param namespace where unqualified names are looked up
+   * Creates the checks.
+   *
+   * @param describer describes a statement through the gateway
+   * @param namespace namespace for unqualified table names
    */
   public QueryChecks(
       Function<QueryRequest, StatementDescription> describer,
@@ -47,11 +49,11 @@ public final class QueryChecks {
   }
 
   /**
-   * What a statement would return; none when it is broken, which is noted as a problem of {@code
-   * path}, the first time.
+   * Describes a statement. If it is invalid, returns empty and records a problem at {@code path},
+   * once per distinct statement.
    *
-   * @param owner of the statement for a person: {@code chart "late"}
-   * @throws WeirException when the gateway cannot answer: that is no fault of the resource
+   * @param owner human-readable owner of the statement, such as {@code chart "late"}
+   * @throws WeirException if the gateway fails for a reason unrelated to the resource
    */
   public Optional<StatementDescription> describe(String path, String owner, String sql) {
     Optional<StatementDescription> before = known.get(sql);
@@ -63,12 +65,14 @@ public final class QueryChecks {
     return description;
   }
 
-  /** Everything that was found wrong so far. */
+  /** Returns the problems found so far. */
   public List<Problem> problems() {
     return problems;
   }
 
-  /** Tables and views that the good statements read, {@code namespace.table}, sorted. */
+  /**
+   * Returns the sorted {@code namespace.table} names of the relations that valid statements read.
+   */
   public List<String> relations() {
     return List.copyOf(relations);
   }
@@ -81,7 +85,10 @@ public final class QueryChecks {
                   caller, sql, List.of(), List.of(), namespace, origin, null, null, 0, 0, true));
       if (!description.kind().equals(SELECT)) {
         problems.add(
-            Problem.of(path, owner + "not a query but " + description.kind(), "use a SELECT"));
+            Problem.of(
+                path,
+                owner + "expected a query but found " + description.kind(),
+                "use a SELECT statement"));
         return Optional.empty();
       }
       relations.addAll(description.tables());

@@ -1,4 +1,4 @@
-/** What charts need of the rows they draw. */
+/** Validation of chart queries and the columns that charts reference. */
 @NullMarked
 package dev.weir.web.chart;
 

@@ -13,7 +13,7 @@ public final class ClusterService {
     this.settings = settings;
   }
 
-  /** Sorted by name; empty if no ComputeCluster was applied. */
+  /** Lists the clusters by name. The list is empty if no ComputeCluster has been applied. */
   public List<ClusterSummary> list() {
     WarehouseSettings stored = settings.load();
     return stored.getClustersList().stream()

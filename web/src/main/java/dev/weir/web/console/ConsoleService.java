@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saved queries and the tabs of consoles. A query is its owner's, who may let everybody find it; it
- * always runs with the rights of who runs it. Thread-safe.
+ * Manages saved queries and SQL console tabs. A saved query is private unless its owner shares it,
+ * and always runs with the privileges of the user who runs it. Thread-safe.
  */
 public final class ConsoleService {
-  /** A person may save so many queries. */
+  /** Maximum number of saved queries per user. */
   public static final int QUERIES_MAX = 1_000;
 
-  /** A person may have so many tabs. */
+  /** Maximum number of tabs per user. */
   public static final int TABS_MAX = 100;
 
   private static final int TITLE_MAX = 200;
@@ -43,15 +43,15 @@ public final class ConsoleService {
     this.clock = clock;
   }
 
-  /** The queries of the caller, and those that everybody may find; the newest change first. */
+  /** Lists the caller's own and all shared queries, most recently changed first. */
   public List<SavedQueryAnswer> listQueries(Caller caller) {
     return repository.listQueries(caller).stream().map(query -> answer(caller, query)).toList();
   }
 
   /**
-   * A saved query.
+   * Returns a saved query.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, also when it is somebody else's alone
+   * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or is private to another user
    */
   public SavedQueryAnswer readQuery(Caller caller, String id) {
     return answer(caller, find(caller, id));
@@ -60,24 +60,25 @@ public final class ConsoleService {
   /**
    * Saves a new query.
    *
-   * @throws WeirException BAD_REQUEST without a title or text, or with too many of them
+   * @throws WeirException BAD_REQUEST if the title or SQL is missing, or the caller has too many
+   *     queries
    */
   public SavedQueryAnswer addQuery(Caller caller, @Nullable SavedQueryRequest request) {
     SavedQueryRequest wanted = check(request);
     if (repository.countQueries(caller) >= QUERIES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "You have saved " + QUERIES_MAX + " queries, the most that somebody can have.",
-          "Delete some that you no longer need.");
+          "You have reached the limit of " + QUERIES_MAX + " saved queries.",
+          "Delete saved queries that you no longer need.");
     }
     return store(caller, UUID.randomUUID().toString(), caller.id(), wanted);
   }
 
   /**
-   * Changes a saved query.
+   * Updates a saved query.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED when it is somebody else's,
-   *     BAD_REQUEST
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or PERMISSION_DENIED if another user
+   *     owns it
    */
   public SavedQueryAnswer putQuery(Caller caller, String id, @Nullable SavedQueryRequest request) {
     StoredQuery old = findOwn(caller, id);
@@ -85,9 +86,9 @@ public final class ConsoleService {
   }
 
   /**
-   * Deletes a saved query. Tabs that were opened from it keep their text.
+   * Deletes a saved query. Tabs opened from it retain their SQL.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED when it is somebody else's
+   * @throws WeirException RESOURCE_NOT_FOUND, or PERMISSION_DENIED if another user owns it
    */
   public void deleteQuery(Caller caller, String id) {
     StoredQuery old = findOwn(caller, id);
@@ -95,7 +96,7 @@ public final class ConsoleService {
     audit.record(caller, "delete", "SavedQuery " + old.title(), AuditLog.OK);
   }
 
-  /** The tabs of the caller, in order. */
+  /** Lists the caller's tabs in order. */
   public List<ConsoleTab> listTabs(Caller caller) {
     return repository.listTabs(caller).stream()
         .map(tab -> new ConsoleTab(tab.id(), tab.title(), tab.statement(), tab.savedQuery()))
@@ -103,21 +104,21 @@ public final class ConsoleService {
   }
 
   /**
-   * Keeps a tab of the caller.
+   * Creates or updates one of the caller's tabs.
    *
-   * @throws WeirException BAD_REQUEST for a wrong id, too long a text or too many tabs
+   * @throws WeirException BAD_REQUEST for an invalid ID, an overlong field or too many tabs
    */
   public void putTab(Caller caller, String id, @Nullable ConsoleTabRequest request) {
     if (request == null || request.name() == null || request.sql() == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The request has no 'name' or no 'sql'.",
+          "The request must contain both 'name' and 'sql'.",
           "Send {\"name\": \"…\", \"sql\": \"…\"}.");
     }
     if (!TAB_ID.matcher(id).matches()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "No tab can have the id '" + id + "'.",
+          "Invalid tab ID '" + id + "'.",
           "Use up to 36 letters, digits, '-' and '_'.");
     }
     checkLength("name", request.name(), TITLE_MAX);
@@ -126,15 +127,15 @@ public final class ConsoleService {
     if (tabs.size() >= TABS_MAX && tabs.stream().noneMatch(tab -> tab.id().equals(id))) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "There are " + TABS_MAX + " tabs, the most that somebody can have.",
-          "Close some.");
+          "You have reached the limit of " + TABS_MAX + " tabs.",
+          "Close tabs that you no longer need.");
     }
     repository.putTab(
         caller,
         new StoredTab(id, request.name(), request.sql(), request.savedQuery(), clock.millis()));
   }
 
-  /** Forgets a tab of the caller, when it is there. */
+  /** Deletes one of the caller's tabs if it exists. */
   public void deleteTab(Caller caller, String id) {
     repository.deleteTab(caller, id);
   }
@@ -162,8 +163,8 @@ public final class ConsoleService {
             () ->
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
-                    "There is no saved query of that id, or it is not shared with you.",
-                    "Ask who sent you the link to share it."));
+                    "The saved query does not exist or is not shared with you.",
+                    "Ask the query's owner to share it."));
   }
 
   private StoredQuery findOwn(Caller caller, String id) {
@@ -172,7 +173,7 @@ public final class ConsoleService {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "The query '" + query.title() + "' belongs to " + Ids.name(query.owner()) + ".",
-          "Save it as a new one.");
+          "Save your changes as a new query.");
     }
     return query;
   }
@@ -185,7 +186,7 @@ public final class ConsoleService {
         || request.sql().isBlank()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "A saved query needs a title and a text.",
+          "A saved query requires a title and SQL.",
           "Send {\"title\": \"…\", \"sql\": \"…\", \"shared\": false}.");
     }
     checkLength("title", request.title(), TITLE_MAX);
@@ -197,8 +198,8 @@ public final class ConsoleService {
     if (text.length() > max) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'" + field + "' has " + text.length() + " characters.",
-          "Use at most " + max + ".");
+          "'" + field + "' is too long: " + text.length() + " characters.",
+          "Use at most " + max + " characters.");
     }
   }
 

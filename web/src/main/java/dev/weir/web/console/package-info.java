@@ -1,4 +1,4 @@
-/** What the SQL console keeps for people: saved queries and tabs. */
+/** Per-user state of the SQL console: saved queries and tabs. */
 @NullMarked
 package dev.weir.web.console;
 

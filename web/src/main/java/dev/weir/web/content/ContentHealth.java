@@ -16,14 +16,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What this process has seen fail in the objects that it serves: a query that no longer fits its
- * tables. A part is well again once it works, and after a while without news. Thread-safe.
+ * Tracks the charts and cells that this process has seen fail, for example because a query no
+ * longer matches its tables. A failure is cleared when the chart or cell succeeds, and expires
+ * after a day. Thread-safe.
  */
 public final class ContentHealth {
   private static final long OBJECTS_MAX = 10_000;
   private static final Duration REMEMBERED = Duration.ofHours(24);
 
-  /** Failures that are the object's own, whoever asks and whenever. */
+  /** Errors caused by the object itself, regardless of the caller or the time. */
   private static final Set<ErrorCode> OWN =
       EnumSet.of(
           ErrorCode.SYNTAX_ERROR,
@@ -46,7 +47,7 @@ public final class ContentHealth {
     this.guard = guard;
   }
 
-  /** A part of the object worked. */
+  /** Clears the failure of a chart or cell that has succeeded. */
   public void succeeded(ContentKey key, String part) {
     Map<String, Failure> failing = failures.getIfPresent(key);
     if (failing != null) {
@@ -54,7 +55,7 @@ public final class ContentHealth {
     }
   }
 
-  /** A part of the object failed; it counts only when the failure is the object's own. */
+  /** Records the failure of a chart or cell if the object itself caused it. */
   public void failed(Caller caller, ContentKey key, String part, WeirException failure) {
     if (OWN.contains(failure.code())) {
       failures
@@ -68,18 +69,21 @@ public final class ContentHealth {
     }
   }
 
-  /** Forgets an object that was changed or deleted. */
+  /** Clears the failures of a changed or deleted object. */
   public void forget(ContentKey key) {
     failures.invalidate(key);
   }
 
-  /** Whether a part of the object fails. */
+  /** Returns whether any chart or cell of the object is failing. */
   public boolean isFailing(ContentKey key) {
     Map<String, Failure> failing = failures.getIfPresent(key);
     return failing != null && !failing.isEmpty();
   }
 
-  /** The first failure of the object; only its code if the caller may not see the message. */
+  /**
+   * Describes the object's first failure. Includes only the error code if the caller may not see
+   * the message.
+   */
   public Optional<String> findProblem(Caller caller, ContentKey key) {
     Map<String, Failure> failing = failures.getIfPresent(key);
     if (failing == null) {

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All dashboards and notebooks of a tenant, in memory, for lists, search and look-ups. Thread-safe.
+ * An in-memory index of a tenant's dashboards and notebooks, for lists, search and lookups.
+ * Thread-safe.
  */
 public final class ContentIndex {
   private static final Comparator<ContentSummary> BY_TITLE =
@@ -28,12 +29,12 @@ public final class ContentIndex {
     this.notebooks = notebooks;
   }
 
-  /** Everything of one kind, by title. */
+  /** Lists all objects of one kind, sorted by title. */
   public List<ContentSummary> list(String tenant, ContentKind kind) {
     return stream(tenant, kind).sorted(BY_TITLE).toList();
   }
 
-  /** Everything that the caller may see, by title. */
+  /** Lists the objects that the caller may view, sorted by title. */
   public List<ContentSummary> list(Caller caller) {
     return Stream.concat(
             stream(caller.tenant(), ContentKind.DASHBOARD),
@@ -44,20 +45,23 @@ public final class ContentIndex {
   }
 
   /**
-   * All dashboards and all notebooks, by slug: the same lists as long as nothing can have changed.
+   * Returns the cached dashboard and notebook lists, each sorted by slug. The same list instances
+   * are returned until the cache reloads them.
    */
   public List<List<ContentSummary>> held(String tenant) {
     return List.of(dashboards.list(tenant), notebooks.list(tenant));
   }
 
-  /** The object of that key. */
   public Optional<ContentSummary> find(ContentKey key) {
     return stream(key.tenant(), key.kind())
         .filter(summary -> summary.key().equals(key))
         .findFirst();
   }
 
-  /** What reads the table or view {@code namespace.table} and the caller may see, by title. */
+  /**
+   * Lists the objects visible to the caller that read the relation {@code namespace.table}, sorted
+   * by title.
+   */
   public List<UsedBy> listUsedBy(Caller caller, String relation) {
     return list(caller).stream()
         .filter(summary -> summary.relations().contains(relation))

@@ -34,10 +34,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * All content of one kind: what dashboards and notebooks do alike. Thread-safe.
+ * Reads, validates and stores all content of one kind, such as dashboards or notebooks.
+ * Thread-safe.
  *
- * @param <R> the resource
- * @param <P> what it is parsed to for use
+ * @param <R> the resource type
+ * @param <P> the parsed form held in the cache
  */
 public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   private final ContentKind kind;
@@ -55,16 +56,18 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
     this.parts = parts;
   }
 
-  /** Finds out what is wrong in a resource. */
+  /** Validates a resource. */
   @FunctionalInterface
   public interface Assessor<R> {
     /**
-     * @throws WeirException when it cannot be found out now
+     * Returns the validation result, including all problems.
+     *
+     * @throws WeirException if validation is currently impossible
      */
     Assessment assess(Caller caller, Slug slug, R resource);
   }
 
-  /** What all shelves share. */
+  /** The dependencies shared by the stores of all content kinds. */
   public record Parts(
       ContentWriter writer,
       ContentVersionRepository versions,
@@ -72,7 +75,7 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
       VisitLog visits,
       ContentHealth health) {}
 
-  /** Everything that the caller may see, by title. */
+  /** Lists the objects that the caller may view, sorted by title. */
   public List<ContentSummary> list(Caller caller) {
     return cache.list(caller.tenant()).stream()
         .filter(summary -> summary.mayRead(caller))
@@ -84,7 +87,7 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * One object; the visit is noted.
+   * Returns an object and records the visit.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -94,7 +97,7 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
     return stored;
   }
 
-  /** As {@link #read}, but records neither a visit nor an audit entry. */
+  /** Like {@link #read}, but records neither a visit nor an audit entry. */
   public StoredContent readWithoutVisit(Caller caller, String slug) {
     StoredContent stored =
         cache
@@ -105,13 +108,13 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
     return stored;
   }
 
-  /** One object for what happens to it, not a visit. */
+  /** Finds an object without checking access or recording a visit. */
   public Optional<StoredContent> find(Caller caller, Slug slug) {
     return cache.find(caller.tenant(), slug.text()).map(ContentCache.Entry::stored);
   }
 
   /**
-   * Refuses who may not see an object; whoever asks for one that is not there passes.
+   * Checks that the caller may view an object. Passes if the object does not exist.
    *
    * @throws WeirException PERMISSION_DENIED
    */
@@ -120,19 +123,19 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Checks and stores a resource.
+   * Validates and stores a resource. On failure the stored version is unchanged.
    *
-   * @throws WeirException INVALID_RESOURCE with every problem, TABLE_NOT_FOUND when all of them are
-   *     tables that are not there, PERMISSION_DENIED, COMMIT_CONFLICT: the old one stays
+   * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
    */
   public StoredContent put(Caller caller, Slug slug, String json, OptionalLong version) {
     return put(caller, slug, json, ContentChange.by(caller, version, StoredBeside.NOTHING));
   }
 
   /**
-   * Checks and stores a resource.
+   * Validates and stores a resource with explicit change options.
    *
-   * @throws WeirException as the shorter method does
+   * @throws WeirException for the same reasons as the other overload
    */
   public StoredContent put(Caller caller, Slug slug, String json, ContentChange change) {
     R resource = parse(slug, json);
@@ -147,9 +150,9 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Whether {@link #put} would be refused; nothing is stored.
+   * Performs a dry run of {@link #put}.
    *
-   * @throws WeirException as {@link #put} does
+   * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, Slug slug, String json) {
     Assessment assessment = assessor.assess(caller, slug, parse(slug, json));
@@ -157,9 +160,9 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * A resource that somebody sent, right by itself.
+   * Parses a resource and runs the checks that need no external state.
    *
-   * @throws WeirException INVALID_RESOURCE with every problem
+   * @throws WeirException INVALID_RESOURCE listing all problems
    */
   public R parse(Slug slug, String json) {
     R resource = ResourceParser.parseOne(type, "request", json);
@@ -184,7 +187,7 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Who saved an object and when, the newest version first.
+   * Lists an object's saved versions, newest first.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -200,14 +203,14 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
     if (!versions.isEmpty()) {
       return versions;
     }
-    // Stored by a release that kept no versions of its kind.
+    // The object was stored by a release without version history for this kind.
     ContentSummary now =
         find(caller, slug).orElseThrow(() -> ContentWriter.notFound(key)).summary();
     return List.of(new VersionAnswer(now.version(), now.owner(), now.updatedEpochMillis()));
   }
 
   /**
-   * An object as it was saved.
+   * Returns a saved version of an object.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -233,10 +236,12 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
                         + " '"
                         + slug.text()
                         + "'.",
-                    "The last " + ContentVersionRepository.VERSIONS_MAX + " are kept."));
+                    "Only the last "
+                        + ContentVersionRepository.VERSIONS_MAX
+                        + " versions are retained."));
   }
 
-  /** Slugs that the caller starred. */
+  /** Returns the slugs of the objects that the caller starred. */
   public Set<String> listFavourites(Caller caller) {
     return parts.marks().listFavourites(caller).stream()
         .filter(mark -> mark.kind() == kind)
@@ -244,21 +249,21 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
         .collect(Collectors.toSet());
   }
 
-  /** The resource as JSON. */
+  /** Parses the stored resource as JSON. */
   public ObjectNode document(StoredContent stored) {
     return ResourceDocument.read(stored.resource());
   }
 
   /**
-   * Whether the caller may store it, and nothing else would undo that: what a file, Git or the API
-   * server has is changed there.
+   * Returns whether the caller may edit the object here. An object managed by a file, Git or the
+   * Kubernetes API must be changed at its source.
    */
   public boolean isEditable(Caller caller, StoredContent stored, JsonNode document) {
     return !document.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
         && stored.summary().mayEdit(caller);
   }
 
-  /** What fails in the object now, when something does. */
+  /** Describes the object's current failure, if any. */
   public Optional<String> findProblem(Caller caller, ContentKey key) {
     return parts.health().findProblem(caller, key);
   }
@@ -274,13 +279,13 @@ public final class ContentShelf<R extends WeirResource<?, ?>, P> {
           List.of(
               Problem.of(
                   "metadata",
-                  "is "
+                  "specifies "
                       + resource.namespaceOrDefault()
                       + "/"
                       + resource.getMetadata().getName()
-                      + ", the path says "
+                      + ", but the URL path specifies "
                       + slug.label(),
-                  "make them the same")));
+                  "use the same namespace and name in both")));
     }
   }
 }

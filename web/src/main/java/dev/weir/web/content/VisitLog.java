@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notes who opened what, at most once a minute for the same object, for the home page and in the
- * audit log. A failure to note is logged and does not keep anybody from reading. Thread-safe.
+ * Records which user opened which object, for the home page and the audit log, at most once a
+ * minute per user and object. A failure to record is logged and does not fail the read.
+ * Thread-safe.
  */
 public final class VisitLog {
   private static final Logger LOG = LoggerFactory.getLogger(VisitLog.class);
@@ -36,7 +37,7 @@ public final class VisitLog {
 
   private record Visit(String tenant, String principal, ContentKind kind, String slug) {}
 
-  /** The caller opened an object. */
+  /** Records that the caller opened an object. */
   public void visit(Caller caller, ContentKind kind, String slug) {
     Visit visit = new Visit(caller.tenant(), caller.id(), kind, slug);
     if (noted.asMap().putIfAbsent(visit, true) != null) {
@@ -47,11 +48,14 @@ public final class VisitLog {
       marks.visit(caller, kind, slug, clock.millis());
     } catch (WeirException e) {
       noted.invalidate(visit);
-      LOG.atWarn().addKeyValue("slug", slug).setCause(e).log("visit not noted");
+      LOG.atWarn().addKeyValue("slug", slug).setCause(e).log("failed to record visit");
     }
   }
 
-  /** Forgets an object that was deleted, so that a new one of its name is noted at once. */
+  /**
+   * Resets deduplication for a deleted object, so that visits to a new object of the same name are
+   * recorded immediately.
+   */
   public void forget(String tenant, ContentKind kind, String slug) {
     noted
         .asMap()

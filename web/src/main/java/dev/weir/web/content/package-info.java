@@ -1,4 +1,4 @@
-/** What dashboards and notebooks have in common: names, versions, rights, memory. */
+/** Naming, versioning, access control and caching shared by dashboards and notebooks. */
 @NullMarked
 package dev.weir.web.content;
 

@@ -20,8 +20,9 @@ import dev.weir.web.rows.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of charts. The hot path of Weir: a dashboard in memory, one call of the gateway, bytes.
- * Rights are the gateway's business, for it runs each query as the caller. Thread-safe.
+ * Serves chart data. This is a hot path: it reads the dashboard from memory, calls the gateway once
+ * and returns encoded bytes. The gateway enforces table privileges by running each query as the
+ * caller. Thread-safe.
  */
 public final class ChartDataService {
   private final DashboardLibrary dashboards;
@@ -35,8 +36,10 @@ public final class ChartDataService {
   }
 
   /**
-   * @param request null: nothing is set
-   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or the failure of the query
+   * Runs a chart's query.
+   *
+   * @param request filters and options; null for the defaults
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or the query's failure
    */
   public EncodedRows read(
       Caller caller, String slug, String chart, @Nullable ChartDataRequest request) {
@@ -56,10 +59,10 @@ public final class ChartDataService {
   }
 
   /**
-   * The rows of a chart of a dashboard that is not stored, as it is when nobody has set a filter.
+   * Runs a chart of an unsaved dashboard with default filter values.
    *
-   * @param json the resource
-   * @throws WeirException INVALID_RESOURCE, RESOURCE_NOT_FOUND, or the failure of the query
+   * @param json the Dashboard resource
+   * @throws WeirException INVALID_RESOURCE, RESOURCE_NOT_FOUND, or the query's failure
    */
   public EncodedRows preview(Caller caller, String slug, String json, String chart) {
     Dashboard resource = ResourceParser.parseOne(Dashboard.class, "request", json);

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds everything that is wrong in a dashboard, its queries included. Thread-safe. */
+/** Validates a dashboard, including its queries, and reports all problems. Thread-safe. */
 final class DashboardAssessor {
   private final QueryGateway gateway;
   private final CatalogService catalog;

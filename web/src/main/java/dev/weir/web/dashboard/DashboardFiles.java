@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Downloads from dashboards, written as the files of reports are. Thread-safe. */
+/** Generates dashboard downloads with the same writers as reports. Thread-safe. */
 public final class DashboardFiles {
   private final DashboardLibrary library;
   private final QueryGateway gateway;
@@ -46,13 +46,12 @@ public final class DashboardFiles {
   }
 
   /**
-   * All rows of a chart's query, whatever the chart displays of them. Only the request's {@code
-   * rowsMax} limits them.
+   * Writes all rows of a chart's query, regardless of how many the chart displays. Only the
+   * request's {@code rowsMax} limits them.
    *
    * @param format CSV or EXCEL
-   * @param request null: nothing is set
-   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, RESULT_TOO_LARGE, or the failure of the
-   *     query
+   * @param request filters and options; null for the defaults
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, RESULT_TOO_LARGE, or the query's failure
    */
   public Document chart(
       Caller caller,
@@ -80,10 +79,11 @@ public final class DashboardFiles {
   }
 
   /**
-   * The PDF that a report of the dashboard would send to the caller.
+   * Renders the PDF that a report of this dashboard would send to the caller.
    *
-   * @param request null: nothing is set
-   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or why no chart has rows
+   * @param request filters and options; null for the defaults
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or the first query failure if every
+   *     chart fails
    */
   public Document pdf(Caller caller, String slug, @Nullable DashboardPdfRequest request) {
     Map<String, FilterValue> filters =

@@ -16,20 +16,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a chart asks of the gateway under the filters of a request. Pure functions. */
+/** Builds the query request for a chart from the request's filter values. Pure functions. */
 public final class ChartQuery {
-  /** Rows of a chart that sets no limit of its own. */
+  /** Row limit of a chart that does not set its own. */
   static final int ROWS_DEFAULT = 10_000;
 
-  /** Rows that a request may ask for. */
+  /** Highest row limit that a request may specify. */
   static final int ROWS_MAX = 100_000;
 
   private ChartQuery() {}
 
   /**
-   * @param request null: nothing is set
+   * Builds the query request.
+   *
+   * @param request filters and options; null for the defaults
    * @throws WeirException RESOURCE_NOT_FOUND for an unknown chart, BAD_REQUEST for an unknown
-   *     filter or a value that does not fit
+   *     filter or an invalid value
    */
   public static QueryRequest of(
       Caller caller,
@@ -41,8 +43,8 @@ public final class ChartQuery {
     if (statement == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The chart '" + chart.name() + "' is a text and has no rows.",
-          "Read its 'text' in the dashboard.");
+          "The chart '" + chart.name() + "' is a text chart and has no rows.",
+          "Read the chart's 'text' field from the dashboard.");
     }
     ObjectRef cluster = dashboard.spec().computeClusterRef();
     return new QueryRequest(
@@ -60,8 +62,9 @@ public final class ChartQuery {
   }
 
   /**
-   * Rows to fetch for rendering a chart, as in the web app. The chart code applies {@code limit}
-   * itself: it counts categories of bars and slices of pies, which need the rows beyond it.
+   * Returns the number of rows to fetch for rendering, as in the web UI. The chart code applies
+   * {@code limit} itself, because it counts bar categories and pie slices, which need the
+   * additional rows.
    */
   static int rowsToRender(Chart chart) {
     return Math.max(ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
@@ -86,7 +89,7 @@ public final class ChartQuery {
     return all;
   }
 
-  /** The field {@code asOf} of a request; null: now. */
+  /** Parses a request's {@code asOf} field. Returns null, meaning now, if it is absent. */
   public static @Nullable Instant asOf(@Nullable String text) {
     if (text == null || text.isBlank()) {
       return null;
@@ -96,8 +99,8 @@ public final class ChartQuery {
     } catch (DateTimeParseException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'asOf' is not an instant: " + text,
-          "Write it as 2026-11-21T09:41:07Z.",
+          "'asOf' is not a valid timestamp: " + text,
+          "Use ISO 8601, for example 2026-11-21T09:41:07Z.",
           e);
     }
   }
@@ -111,8 +114,8 @@ public final class ChartQuery {
     if (asked < 1 || asked > ROWS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'rowsMax' is " + asked + ".",
-          "Use a number from 1 to " + ROWS_MAX + ", or leave it out.");
+          "'rowsMax' is out of range: " + asked + ".",
+          "Use a number from 1 to " + ROWS_MAX + ", or omit the field.");
     }
     return asked;
   }

@@ -8,7 +8,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 
-/** Dashboards in memory, as charts and filters need them. Thread-safe. */
+/** Provides access-checked, cached dashboards for chart and filter requests. Thread-safe. */
 public final class DashboardLibrary {
   private final ContentCache<LoadedDashboard> cache;
 
@@ -17,7 +17,7 @@ public final class DashboardLibrary {
   }
 
   /**
-   * The dashboard of that slug.
+   * Loads a dashboard that the caller may view.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -30,7 +30,7 @@ public final class DashboardLibrary {
     return found;
   }
 
-  /** Whether the dashboard exists and belongs to the caller. */
+  /** Returns whether the dashboard exists and belongs to the caller. */
   public boolean isOwnedBy(Caller caller, String slug) {
     return cache
         .find(caller.tenant(), slug)
@@ -38,7 +38,7 @@ public final class DashboardLibrary {
         .isPresent();
   }
 
-  /** What the dashboard is stored under. */
+  /** Returns the dashboard's storage key. */
   public ContentKey key(Caller caller, String slug) {
     return new ContentKey(caller.tenant(), ContentKind.DASHBOARD, slug);
   }
