@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Finds the header among the first rows of a file. Lines above it are titles and comments. */
+/**
+ * Finds the header among the first rows of a file. Lines above the header are treated as titles and
+ * comments.
+ */
 final class HeaderSearch {
   private static final int SEARCHED_MAX = 100;
   private static final int TITLES_MAX = 5;
@@ -38,8 +41,8 @@ final class HeaderSearch {
   }
 
   /**
-   * @param known names, in lower case, that the file's columns probably have
-   * @throws WeirException BAD_INPUT_FILE if the line that the options name is empty
+   * @param known the expected column names, in lower case
+   * @throws WeirException BAD_INPUT_FILE if the header line given in the options is empty
    */
   static Heading find(RowOrigin origin, Set<String> known, TextOptions options) throws IOException {
     int line = options.headerLine();
@@ -48,7 +51,7 @@ final class HeaderSearch {
       if (sample.isEmpty() || sample.getFirst().line() != line) {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
-            "line " + line + " is empty or left out, so it cannot be the header",
+            "line " + line + " is empty or skipped, so it cannot be the header",
             "Nothing was loaded. Correct " + FileOption.HEADER_LINE.name(options.tool()) + ".");
       }
       return new HeaderSearch(origin, sample, known, options).at(0, List.of());
@@ -87,7 +90,7 @@ final class HeaderSearch {
 
   private Heading at(int index, List<FileNote> notes) throws IOException {
     SampleRow row = rows.get(index);
-    // Many files end every row with a delimiter; others have a last column without a name.
+    // An empty last cell is either a trailing delimiter on every row or an unnamed last column.
     boolean ended = row.size() > 1 && row.values().getLast().isEmpty() && !usesLastColumn(row);
     List<String> names = Heading.unique(row.values().subList(0, row.size() - (ended ? 1 : 0)));
     return new Heading(row.line(), row.line() + 1, names, notes);
@@ -109,7 +112,8 @@ final class HeaderSearch {
 
   private Heading withoutHeader(int first) {
     int start = first;
-    // Without a header there are no titles: a row with one value is data with missing values.
+    // A file without a header has no titles either: a row with one value is a data row with missing
+    // values.
     while (start > 0 && isSparseData(rows.get(start - 1), rows.get(first))) {
       start--;
     }
@@ -131,10 +135,10 @@ final class HeaderSearch {
   }
 
   /**
-   * A warning about the first skipped line that may be data or the header.
+   * Returns a warning about the first skipped line that could be data or the header.
    *
-   * @param index of the header, or of the first row of data
-   * @param uncertain whether only its position marks the row as the header
+   * @param index the index of the header, or of the first data row
+   * @param uncertain whether the header was identified only by its position
    */
   private List<FileNote> aboutSkipped(int index, boolean header, boolean uncertain) {
     for (SampleRow row : rows.subList(0, index)) {
@@ -162,7 +166,10 @@ final class HeaderSearch {
     return List.of();
   }
 
-  /** A warning if the header has more numbers than names, as the first row of data would. */
+  /**
+   * Returns a warning if at least half of the header's cells are numbers or dates, as in a data
+   * row.
+   */
   private List<FileNote> aboutValueAsName(SampleRow header) {
     List<String> values = header.values().stream().filter(HeaderSearch::isValue).toList();
     if (values.size() * 2 < header.filled()) {
@@ -178,7 +185,10 @@ final class HeaderSearch {
             FileOption.HEADER));
   }
 
-  /** The first row that can be a header or data: of the usual size, and more than a title. */
+  /**
+   * Returns the index of the first row that could be the header or data: it has the usual width and
+   * is not a title or comment.
+   */
   private int first() {
     for (int i = 0; i < Math.min(SEARCHED_MAX, rows.size()); i++) {
       SampleRow row = rows.get(i);
@@ -191,8 +201,8 @@ final class HeaderSearch {
   }
 
   /**
-   * The row that has the most of the known names. Part of them are enough only where no data can be
-   * above, because a value may be the name of a column, too.
+   * Returns the index of the row with the most expected column names, or NONE. A partial match
+   * counts only if no data row can precede it, because a value may equal a column name.
    */
   private int named() {
     int best = NONE;
@@ -221,7 +231,7 @@ final class HeaderSearch {
         .count();
   }
 
-  /** The row of names, which may be below a row that names groups of columns. */
+  /** Returns the index of the header, which may be below a row of column group titles, or NONE. */
   private int belowTitles(int first) {
     for (int i = first; i < Math.min(rows.size() - 1, first + TITLES_MAX); i++) {
       if (isAboveTyped(i)) {
@@ -234,7 +244,7 @@ final class HeaderSearch {
     return NONE;
   }
 
-  /** Whether a row that starts like a comment names the columns, as in {@code # time,value}. */
+  /** Returns whether a row that starts like a comment is the header, as in {@code # time,value}. */
   private boolean isHashHeader(int index) {
     SampleRow row = rows.get(index);
     return row.values().getFirst().startsWith("#")
@@ -245,7 +255,7 @@ final class HeaderSearch {
         && isAboveTyped(index);
   }
 
-  /** Whether there is a column of numbers or dates in which the row alone has a text. */
+  /** Returns whether the row has text above a column of numbers or dates. */
   private boolean isAboveTyped(int index) {
     SampleRow row = rows.get(index);
     return canBeNames(index)
@@ -257,7 +267,10 @@ final class HeaderSearch {
                         && isTyped(valuesBelow(index, column)));
   }
 
-  /** A header may repeat a name, but a row with repetitions needs more evidence than others. */
+  /**
+   * Returns whether the row could be a header. A row with duplicate names needs additional
+   * evidence.
+   */
   private boolean canBeNames(int index) {
     SampleRow row = rows.get(index);
     List<String> names = row.values().stream().filter(value -> !value.isEmpty()).toList();
@@ -283,7 +296,10 @@ final class HeaderSearch {
         .toList();
   }
 
-  /** Whether a row above which there is none can be names: of texts, or of years over counts. */
+  /**
+   * Returns whether the first row looks like a header: each cell is above a text column, or is a
+   * year above other numbers.
+   */
   private boolean looksNamed(int index) {
     SampleRow row = rows.get(index);
     for (int i = 0; i < row.size(); i++) {
@@ -297,7 +313,10 @@ final class HeaderSearch {
     return canBeNames(index);
   }
 
-  /** Whether the text is a number or a date, and not a year, which often names a column. */
+  /**
+   * Returns whether the string is a number or a date. Years are excluded because they are common
+   * column names.
+   */
   private static boolean isValue(String text) {
     return Heading.isTyped(text) && !isYear(text);
   }

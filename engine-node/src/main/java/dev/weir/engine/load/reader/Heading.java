@@ -8,12 +8,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Where the data of a file begins, and what its columns are called.
+ * The column names of a file and the position where its data starts.
  *
- * @param line of the heading; 0 when there is none
- * @param firstLine before which there is no data
- * @param names of the columns, in order
- * @param notes about doubtful choices in finding it
+ * @param line the header's line number; 0 if there is no header
+ * @param firstLine the first line that can contain data
+ * @param names the column names, in order
+ * @param notes warnings about uncertain header detection
  */
 record Heading(long line, long firstLine, List<String> names, List<FileNote> notes) {
 
@@ -22,8 +22,8 @@ record Heading(long line, long firstLine, List<String> names, List<FileNote> not
   }
 
   /**
-   * Names that SQL can tell apart: a second one gets a number, a missing one is made up. Such a
-   * name never displaces a name that the file has further right.
+   * Makes column names unique, ignoring case: a duplicate gets a numeric suffix and an empty name
+   * is generated. A generated name never takes a name that the file uses in a later column.
    */
   static List<String> unique(List<String> given) {
     Set<String> own = new HashSet<>();
@@ -44,7 +44,7 @@ record Heading(long line, long firstLine, List<String> names, List<FileNote> not
     return List.copyOf(names);
   }
 
-  /** Whether the value is a number, a boolean, a date or a time. */
+  /** Returns whether the value is a number, a boolean, a date or a time. */
   static boolean isTyped(String value) {
     return NumberText.plain(value, '.') != null
         || NumberText.plain(value, ',') != null

@@ -1,20 +1,23 @@
 package dev.weir.engine.load.reader;
 
 /**
- * Recognises the values that most files have, without the cost of a pattern: plain whole numbers,
- * and dates and times as ISO 8601 writes them. Stateless.
+ * Fast checks, without regular expressions, for the most common values: plain integers and ISO 8601
+ * dates and timestamps.
  */
 final class IsoText {
   private static final int WHOLE_LENGTH_MAX = 18;
   private static final String DATE = "0000-00-00";
   private static final String TIMESTAMP = "0000-00-00 00:00:00";
 
-  /** Every month has as many days. */
+  /** Days up to this number are valid in every month. */
   private static final int DAYS_MIN = 28;
 
   private IsoText() {}
 
-  /** Whether it is a whole number of at most 18 digits, as a program prints it. */
+  /**
+   * Returns whether the string is an integer of at most 18 digits without leading zeros or
+   * separators.
+   */
   static boolean isWhole(String text) {
     int length = text.length();
     int start = length > 1 && text.charAt(0) == '-' ? 1 : 0;
@@ -29,12 +32,18 @@ final class IsoText {
     return true;
   }
 
-  /** Whether it is {@code YYYY-MM-DD}; false also for the last days of a month. */
+  /**
+   * Returns whether the string is {@code YYYY-MM-DD}. Days after the 28th return false and are left
+   * to the full parser.
+   */
   static boolean isDate(String text) {
     return has(text, DATE) && isDay(text);
   }
 
-  /** Whether it is {@code YYYY-MM-DD HH:MM:SS}; false also for the last days of a month. */
+  /**
+   * Returns whether the string is {@code YYYY-MM-DD HH:MM:SS}. Days after the 28th return false and
+   * are left to the full parser.
+   */
   static boolean isTimestamp(String text) {
     return has(text, TIMESTAMP)
         && isDay(text)

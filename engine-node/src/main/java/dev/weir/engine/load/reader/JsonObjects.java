@@ -23,18 +23,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Objects of JSON as rows: an array of them, or one after the other.
+ * A JSON file read as rows: either an array of objects or a sequence of objects.
  *
- * @param columns of each key, by its place
- * @param count of the complete objects
+ * @param columns the column index of each key
+ * @param count the number of complete objects
  */
 record JsonObjects(
     TextSource source, Map<String, Integer> columns, long count, FileOption.Tool tool)
     implements RowOrigin {
-  /** Far more than a table may have columns. */
+  /** Limit on distinct keys; far above the maximum number of table columns. */
   private static final int KEYS_MAX = 20_000;
 
-  /** Accepts NaN and Infinity, which Python writes, and the liberties of hand-edited files. */
+  /** Accepts NaN and Infinity, which Python writes, and the lenient syntax of hand-edited files. */
   static final JsonFactory JSON =
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -45,9 +45,10 @@ record JsonObjects(
           .build();
 
   /**
-   * Looks at the keys of every object: one may have a key that no other has.
+   * Scans every object for its keys, because a key may occur in only one of them.
    *
-   * @param partial whether the file may end anywhere; the objects before that point are its rows
+   * @param partial whether the file may be truncated; the objects before the truncation are then
+   *     its rows
    */
   static JsonObjects of(Path file, TextOptions options, boolean partial) throws IOException {
     TextSource source = TextSource.of(file, options.encoding());
@@ -93,8 +94,8 @@ record JsonObjects(
   }
 
   /**
-   * Keys that differ only in case are one column when no object has more than one of them: programs
-   * write one key now so, now so. Otherwise each has its own.
+   * Assigns keys to columns. Keys that differ only in case share a column, because writers are
+   * often inconsistent, unless some object contains more than one of them.
    */
   private static Map<String, Integer> columns(Map<String, String> keys, Set<String> together) {
     Map<String, Integer> columns = new LinkedHashMap<>();
@@ -110,7 +111,7 @@ record JsonObjects(
     return columns;
   }
 
-  /** Goes into the next object; false at the end. */
+  /** Advances into the next object. Returns false at the end of the input. */
   static boolean nextObject(JsonParser parser) throws IOException {
     JsonToken token = parser.nextToken();
     while (token == JsonToken.START_ARRAY && parser.getParsingContext().getNestingDepth() == 1
@@ -123,7 +124,7 @@ record JsonObjects(
           Notes.place(parser.currentTokenLocation().getLineNr(), "")
               + Notes.quoted(parser.getText())
               + " is not an object",
-          "Nothing was loaded. Every row is an object: {\"id\": 1}.");
+          "Nothing was loaded. Each row must be a JSON object, such as {\"id\": 1}.");
     }
     return token != null;
   }
@@ -144,7 +145,7 @@ record JsonObjects(
     return new JsonRows(source, columns, width, count);
   }
 
-  /** The heading that a text would have. */
+  /** Returns the column names as a synthetic header row. */
   @Override
   public List<SampleRow> sample(long linesAbove) {
     return columns.isEmpty() ? List.of() : List.of(new SampleRow(1, names()));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One row for each object. What is nested stays JSON. */
+/** Reads one row for each JSON object. Nested values remain JSON. */
 final class JsonRows implements Rows {
   private final JsonParser parser;
   private final Map<String, Integer> columns;
@@ -62,7 +62,7 @@ final class JsonRows implements Rows {
         JsonToken token = parser.currentToken();
         depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
         if (token.isNumeric()) {
-          // As written: a copy through a double would round it, and quote NaN.
+          // Copy the number as written: converting it to a double would round it and quote NaN.
           out.writeNumber(parser.getText());
         } else {
           out.copyCurrentEvent(parser);
@@ -107,7 +107,7 @@ final class JsonRows implements Rows {
     return values[index] == null;
   }
 
-  /** An object without values is a row all the same. */
+  /** An empty object is still a row. */
   @Override
   public boolean isBlank() {
     return false;

@@ -10,9 +10,14 @@ import dev.weir.contracts.error.WeirException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reports malformed JSON without the settings and class names of the parser. Stateless. */
+/**
+ * Converts JSON parse failures to user-facing errors, without Jackson's settings and class names.
+ */
 final class JsonSyntaxError {
-  /** Character codes, advice about parser features, and source descriptions. */
+  /**
+   * Matches the parts of Jackson's messages to remove: character codes, advice about parser
+   * features, and source descriptions.
+   */
   private static final Pattern INTERNALS =
       Pattern.compile(
           " ?\\((CTRL-CHAR, )?code [^)]*\\)|[:;,]? \\(?(enable `|consider enabling|for \\w+ start"
@@ -22,7 +27,7 @@ final class JsonSyntaxError {
   private JsonSyntaxError() {}
 
   /**
-   * @param parser gives the position if the failure has none
+   * @param parser supplies the position if the failure has none
    */
   static WeirException of(JsonProcessingException failure, @Nullable JsonParser parser) {
     JsonLocation at = failure.getLocation();
@@ -32,8 +37,8 @@ final class JsonSyntaxError {
     return new WeirException(
         ErrorCode.BAD_INPUT_FILE,
         place + reason(failure),
-        "Nothing was loaded. Correct the file: it must be an array of JSON objects, or one object"
-            + " after the other.",
+        "Nothing was loaded. Correct the file: it must be an array of JSON objects or a"
+            + " sequence of objects.",
         failure);
   }
 

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A date, a time, or both, as people and programs write them.
+ * A date, a time or both, parsed from one of the common notations.
  *
- * @param date null for a time alone
- * @param time {@code HH:MM:SS}, with a fraction of at most six digits; null for a date alone
- * @param zone {@code +HH:MM}; null when none is written
+ * @param date null if there is only a time
+ * @param time {@code HH:MM:SS} with up to six fractional digits; null if there is only a date
+ * @param zone the offset as {@code +HH:MM}; null if the value has none
  */
 record Moment(@Nullable LocalDate date, @Nullable String time, @Nullable String zone) {
   private static final String MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec";
@@ -31,7 +31,9 @@ record Moment(@Nullable LocalDate date, @Nullable String time, @Nullable String 
               + "|(\\d{1,2})\\.? ([A-Za-z]{3,9})\\.?,? (\\d{4})"
               + "|([A-Za-z]{3,9})\\.? (\\d{1,2}),? (\\d{4})");
 
-  /** What {@code text} means when its date has that order; null: no such thing. */
+  /**
+   * Parses {@code text} with the given date order. Returns null if it is not a valid date or time.
+   */
   static @Nullable Moment parse(String text, DateOrder order) {
     if (text.length() < 4 || text.length() > 48) {
       return null;
@@ -55,7 +57,7 @@ record Moment(@Nullable LocalDate date, @Nullable String time, @Nullable String 
     return new Moment(date, clock, zone(time.group(6)));
   }
 
-  /** Whether {@code text} is a date or time in any order. */
+  /** Returns whether {@code text} is a date or time in any date order. */
   static boolean isMoment(String text) {
     for (DateOrder order : DateOrder.values()) {
       if (parse(text, order) != null) {
@@ -81,7 +83,7 @@ record Moment(@Nullable LocalDate date, @Nullable String time, @Nullable String 
     }
     String fraction = time.group(4) == null ? "" : time.group(4);
     String clock = two(hour) + ":" + two(minute) + ":" + two(second);
-    // Cut, not rounded: the last moment of a year stays in it.
+    // Truncate instead of rounding, so that the last instant of a year stays in that year.
     return fraction.isEmpty()
         ? clock
         : clock + "." + fraction.substring(0, Math.min(MICROS, fraction.length()));
@@ -131,7 +133,7 @@ record Moment(@Nullable LocalDate date, @Nullable String time, @Nullable String 
     if (named) {
       return third.length() == 3 ? null : of(third, month(second), first);
     }
-    // With points the day comes first wherever they are used.
+    // The year needs two or four digits. Dates separated by points always have the day first.
     boolean possible = third.length() != 3 && third.length() != 1;
     return switch (order) {
       case YMD -> null;

@@ -4,32 +4,34 @@ import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the warnings and refusals about a file, so that all have one form. Stateless. */
+/** Builds the warnings and errors about an input file in a consistent format. */
 final class Notes {
   private static final int VALUE_LENGTH_MAX = 60;
 
   private Notes() {}
 
-  /** The file is loaded, but a choice was made that {@code option} settles. */
+  /**
+   * Returns a warning: the file is loaded, but with an assumption that {@code option} can override.
+   */
   static FileNote warning(String message, @Nullable FileOption option) {
     return new FileNote(message, option == null ? null : option.name(FileOption.Tool.REST), false);
   }
 
-  /** The file is not loaded without {@code option}. */
+  /** Returns an error: the file is not loaded unless {@code option} is specified. */
   static FileNote refusal(String message, FileOption option) {
     return new FileNote(message, option.name(FileOption.Tool.REST), true);
   }
 
   /**
-   * The start of a message.
+   * Returns the "line …, column …: " prefix of a message.
    *
-   * @param column empty for the whole row
+   * @param column empty if the message concerns the whole row
    */
   static String place(long line, String column) {
     return "line " + line + (column.isEmpty() ? "" : ", column " + column) + ": ";
   }
 
-  /** A value in quotes, shortened and on one line. */
+  /** Quotes a value for a message, truncated and on one line. */
   static String quoted(String value) {
     String shown =
         value.length() > VALUE_LENGTH_MAX ? value.substring(0, VALUE_LENGTH_MAX) + "…" : value;

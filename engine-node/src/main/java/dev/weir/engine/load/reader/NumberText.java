@@ -2,18 +2,18 @@ package dev.weir.engine.load.reader;
 
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as people and programs write them. Stateless. */
+/** Parses numbers with locale-specific decimal and thousands separators. */
 final class NumberText {
   private static final int GROUP = 3;
 
   private NumberText() {}
 
   /**
-   * A number in the usual notation: {@code 1.234,50} with the decimal sign {@code ,} is {@code
-   * 1234.50}. Thousands are separated by the other sign, a blank or an apostrophe, and then all of
-   * them are.
+   * Normalizes a number: with the decimal separator {@code ,}, {@code 1.234,50} becomes {@code
+   * 1234.50}. The thousands separator may be the other of point and comma, a space or an
+   * apostrophe, and must be used consistently.
    *
-   * @return null when the text is no number with that decimal sign
+   * @return null if the string is not a number with that decimal separator
    */
   static @Nullable String plain(String text, char decimal) {
     int end = text.length();
@@ -81,7 +81,10 @@ final class NumberText {
         || c == '\u2019';
   }
 
-  /** Whether zeros stand in front that a number would lose: a postal code, an article number. */
+  /**
+   * Returns whether the string has leading zeros that a number would lose, as in a postal code or
+   * an article number.
+   */
   static boolean isCode(String text) {
     int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
     return text.length() > start + 1

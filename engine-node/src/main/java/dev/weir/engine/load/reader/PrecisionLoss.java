@@ -8,9 +8,9 @@ import java.time.LocalTime;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Detects the values that their column cannot store as the file has them. Stateless. */
+/** Detects values that lose precision in their column's type. */
 final class PrecisionLoss {
-  /** A number with at most so many digits survives the type. */
+  /** Number of significant digits that the type always preserves. */
   private static final int FLOAT_DIGITS = 6;
 
   private static final int DOUBLE_DIGITS = 15;
@@ -23,7 +23,7 @@ final class PrecisionLoss {
   private PrecisionLoss() {}
 
   /**
-   * The end of a sentence about the value; null if nothing is lost.
+   * Describes the loss as the predicate of a sentence about the value; null if nothing is lost.
    *
    * @param read the result of {@link ColumnFormat#read} for {@code text}
    */
@@ -52,7 +52,10 @@ final class PrecisionLoss {
     return plain != null && new BigDecimal(plain).compareTo(new BigDecimal(read)) != 0;
   }
 
-  /** Whether the nearest floating-point number differs from the text in one of its digits. */
+  /**
+   * Returns whether the nearest floating-point number differs from the input in any digit that the
+   * input specifies.
+   */
   private static boolean isRoundedBinary(String plain, int safeDigits) {
     if (plain.length() <= safeDigits || ColumnFormat.isSpecialNumber(plain)) {
       return false;
@@ -67,14 +70,15 @@ final class PrecisionLoss {
     if (written.compareTo(new BigDecimal(shortest)) == 0) {
       return false;
     }
-    // Programs also print more digits than the shortest form has: 0.10000000000000001.
+    // Some writers print more digits than the shortest representation has, such as
+    // 0.10000000000000001.
     MathContext digits = new MathContext(written.precision(), RoundingMode.HALF_EVEN);
     return new BigDecimal(stored).round(digits).compareTo(written) != 0;
   }
 
   private static @Nullable String ofTime(ColumnFormat format, String text) {
     if (text.length() >= NANOS_LENGTH_MIN && hasFraction(text) && NANOS.matcher(text).find()) {
-      return "is cut to microseconds, the precision of " + format.type() + ".";
+      return "is truncated to microseconds, the precision of " + format.type() + ".";
     }
     boolean time = format.type().equals("TIME");
     boolean zoned = format.zone() != null && !time && !format.type().equals("TIMESTAMP");

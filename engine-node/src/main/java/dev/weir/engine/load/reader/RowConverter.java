@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts rows to the plain form that the SQL engine casts without guessing, and records the first
- * value of each column that loses precision. Not thread-safe.
+ * Converts rows to a canonical form that DuckDB casts unambiguously, and records the first value of
+ * each column that loses precision. Not thread-safe.
  */
 final class RowConverter {
   /**
-   * Why a row cannot be read.
+   * The reason a row cannot be read.
    *
-   * @param column empty for the whole row
+   * @param column empty if the fault concerns the whole row
    */
   record Fault(String column, String reason) {}
 
@@ -33,7 +33,7 @@ final class RowConverter {
     this.values = new String[formats.size()];
   }
 
-  /** Converts the current row into {@link #values}; null unless it cannot be read. */
+  /** Converts the current row into {@link #values}. Returns the fault, or null on success. */
   @Nullable Fault convert(DataRows rows) {
     String fault = rows.fault();
     if (fault != null) {
@@ -48,7 +48,7 @@ final class RowConverter {
         continue;
       }
       if (read == null) {
-        return new Fault(names.get(i), Notes.quoted(text) + " is no " + format.type());
+        return new Fault(names.get(i), Notes.quoted(text) + " is not a valid " + format.type());
       }
       String loss = losses.containsKey(i) ? null : PrecisionLoss.of(format, text, read);
       if (loss != null) {
@@ -59,7 +59,7 @@ final class RowConverter {
     return null;
   }
 
-  /** The values of the row that was converted last; the next row overwrites them. */
+  /** Returns the values of the last converted row. The next conversion overwrites them. */
   List<@Nullable String> values() {
     return Arrays.asList(values);
   }
@@ -68,7 +68,7 @@ final class RowConverter {
     return List.copyOf(losses.values());
   }
 
-  /** The option that probably settles a fault in a value; null if none is known. */
+  /** Returns the option that probably fixes an invalid value, or null. */
   @Nullable String advice(DataRows rows, Fault fault) {
     int index = names.indexOf(fault.column());
     if (index < 0 || !ColumnStudy.isPlaceholder(rows.bare(index))) {
@@ -77,7 +77,7 @@ final class RowConverter {
     return FileOption.NULL.with(rows.bare(index), options.tool());
   }
 
-  /** The value, without blanks around it unless it is text; null when it is missing. */
+  /** Returns the value, stripped unless the column is text, or null if it is missing. */
   private @Nullable String present(DataRows rows, int index, ColumnFormat format) {
     if (rows.row().isMissing(index)) {
       return null;

@@ -19,17 +19,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of delimited text, a sheet or a file of JSON. How it is written is found out once, from
- * all of it; then it is copied in one plain form, which the SQL engine reads without any guess. Not
- * thread-safe.
+ * A delimited text file, workbook sheet or JSON file. Its format is detected once, from the entire
+ * file; the rows are then copied to a canonical CSV file that DuckDB reads without auto-detection.
+ * Not thread-safe.
  */
 public final class RowFile {
   private static final int ROW_SHOWN_MAX = 1_000;
 
-  /** Unreadable rows that a preview lists. */
+  /** Maximum number of unreadable rows listed in a preview. */
   private static final int FAULTS_MAX = 20;
 
-  /** A malformed row with more rows below it is not the start of a footer. */
+  /** A malformed row followed by this many rows or more is not considered the start of a footer. */
   private static final int FOOTER_ROWS_MAX = 5;
 
   private final RowOrigin origin;
@@ -52,30 +52,30 @@ public final class RowFile {
     this.faults = faults;
   }
 
-  /** What becomes of rows that cannot be read. */
+  /** How unreadable rows are handled. */
   public enum Faults {
-    /** The first one refuses the file. */
+    /** The first unreadable row fails the whole file. */
     REFUSE,
-    /** They are left out and counted. */
+    /** Unreadable rows are skipped and counted. */
     PUT_ASIDE,
-    /** They are told, in a preview. */
+    /** Unreadable rows are reported as notes, for a preview. */
     TELL
   }
 
-  /** Takes rows that are left out. */
+  /** Receives the rejected rows. */
   @FunctionalInterface
   public interface Rejects {
     /**
-     * @param column empty when the whole row is meant
-     * @throws WeirException to refuse the file
+     * @param column empty if the reason concerns the whole row
+     * @throws WeirException to fail the whole file
      */
     void add(long line, String column, String reason, String row) throws IOException;
   }
 
   /**
-   * Looks at the start of a file of delimited text.
+   * Opens a delimited text file and detects its syntax and header.
    *
-   * @param known names, in lower case, that the columns probably have
+   * @param known the expected column names, in lower case
    * @throws WeirException BAD_INPUT_FILE, BAD_REQUEST
    */
   public static RowFile open(Path file, TextOptions options, Set<String> known, Faults faults) {
@@ -86,7 +86,7 @@ public final class RowFile {
     }
   }
 
-  /** Looks at the start of a sheet of a workbook; as {@link #open}. */
+  /** Opens a workbook sheet and detects its header. See {@link #open}. */
   public static RowFile openWorkbook(
       Path file, TextOptions options, Set<String> known, Faults faults) {
     try {
@@ -97,9 +97,9 @@ public final class RowFile {
   }
 
   /**
-   * Looks at the keys of a file of JSON; as {@link #open}.
+   * Opens a JSON file and collects its keys. See {@link #open}.
    *
-   * @param partial whether this is only the first part of a file, which may end inside an object
+   * @param partial whether the file is only a prefix, which may end inside an object
    */
   public static RowFile openJson(Path file, TextOptions options, Faults faults, boolean partial) {
     try {
@@ -119,58 +119,61 @@ public final class RowFile {
     }
   }
 
-  /** Names of the sheets of a workbook; empty for a text. */
+  /** Returns the sheet names of a workbook; empty for other formats. */
   public List<String> sheets() {
     return origin instanceof Workbook book ? book.sheets() : List.of();
   }
 
-  /** Names of the columns, in order; made up when the file has none. */
+  /** Returns the column names in order. They are generated if the file has none. */
   public List<String> names() {
     return heading.names();
   }
 
-  /** Whether the names are from the file. */
+  /** Returns whether the column names come from the file. */
   public boolean isNamed() {
     return heading.isThere() || origin.isTyped();
   }
 
-  /** Whether there is more than the names of columns. */
+  /** Returns whether the file has any data rows. */
   public boolean hasRows() {
     return study().rowCount() > 0;
   }
 
-  /** Whether a column has lists or objects of JSON. */
+  /** Returns whether a column contains JSON arrays or objects. */
   public boolean isNested(int column) {
     return study().columns().get(column).isNested();
   }
 
-  /** Whether a column has any value, without which its type is unknown. */
+  /** Returns whether a column has any value. Without one, its type is unknown. */
   public boolean hasValues(int column) {
     return study().columns().get(column).count() > 0;
   }
 
-  /** The SQL type that the values of a column have. */
+  /** Infers a column's SQL type from its values. */
   public String inferType(int column) {
     return choice(List.of()).inferType(study().columns().get(column));
   }
 
   /**
-   * A warning that a column of this file makes the column of the load text.
+   * Returns a warning that this file's values force the loaded column to be text.
    *
-   * @param otherType the type of the column in the file {@code otherFile}
-   * @return null if the values are codes with leading zeros, or {@link #notes} has a warning
+   * @param otherType the column's type in {@code otherFile}
+   * @return null if the values are numbers with leading zeros, or {@link #notes} already has a
+   *     warning
    */
   public @Nullable FileNote explainText(int column, String otherType, String otherFile) {
     return choice(List.of())
         .explainText(names().get(column), study().columns().get(column), otherType, otherFile);
   }
 
-  /** Lets the other files of the load settle the decimal signs and date orders left open here. */
+  /** Uses the other files of the load to resolve ambiguous decimal separators and date orders. */
   public void consult(List<RowFile> files) {
     siblings = files;
   }
 
-  /** What was said or found out, so that the same can be said the next time. */
+  /**
+   * Returns the specified and detected options, so that a later load can specify them explicitly.
+   */
   public Map<FileOption, String> found() {
     Map<FileOption, String> found = new EnumMap<>(FileOption.class);
     found.putAll(origin.found());
@@ -184,7 +187,7 @@ public final class RowFile {
     return found;
   }
 
-  /** What the sender should know, as far as it was found out by now. */
+  /** Returns the warnings and errors found so far. */
   public List<FileNote> notes() {
     List<FileNote> notes = new ArrayList<>(origin.notes());
     notes.addAll(heading.notes());
@@ -197,13 +200,12 @@ public final class RowFile {
   }
 
   /**
-   * How the columns are read. Looks at every value of the file.
+   * Determines the format of each column, examining every value in the file.
    *
-   * @param types SQL types of the table's columns in the order of the file's; null: the values
-   *     decide
+   * @param types the target SQL types in the file's column order; a null element is inferred from
+   *     the values
    * @param inferred whether the types were inferred from the files of this load
-   * @throws WeirException BAD_INPUT_FILE for the first row that cannot be understood, unless such
-   *     rows are put aside
+   * @throws WeirException BAD_INPUT_FILE for the first malformed row, unless such rows are skipped
    */
   public List<ColumnFormat> formats(List<@Nullable String> types, boolean inferred) {
     List<ColumnStudy> columns = study().columns();
@@ -217,7 +219,8 @@ public final class RowFile {
   }
 
   private FormatChoice choice(List<RowFile> others) {
-    // Files with another delimiter come from another program, and prove nothing about this file.
+    // Files with a different delimiter probably come from a different tool, so their conventions do
+    // not apply.
     Evidence ofLoad =
         Evidence.agreed(
             others.stream()
@@ -248,14 +251,14 @@ public final class RowFile {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           message,
-          "Nothing was loaded. Correct the line, or load the others with "
+          "Nothing was loaded. Correct the line, or load the other lines with "
               + FileOption.ON_ERROR.with("report", options.tool())
               + "."
               + advice(rows, nullOption));
     }
   }
 
-  /** A more specific option than leaving out unreadable rows. Consumes the rows. */
+  /** Suggests a more specific option than skipping unreadable rows. May consume rows. */
   private String advice(DataRows rows, @Nullable String nullOption) throws IOException {
     FileOption.Tool tool = options.tool();
     DoubtfulRows.Doubt doubt = study == null ? null : study.doubts().find(rows.row().line());
@@ -263,7 +266,7 @@ public final class RowFile {
       return " It looks like " + doubt.kind() + ". " + doubt.advice(tool);
     }
     if (nullOption != null) {
-      return " If the value stands for NULL, specify " + nullOption + ".";
+      return " If the value means NULL, specify " + nullOption + ".";
     }
     if (rows.row().value(0).startsWith("#") && options.comment() == null) {
       return " Comment lines are left out with " + FileOption.COMMENT.with("#", tool) + ".";
@@ -278,9 +281,10 @@ public final class RowFile {
   }
 
   /**
-   * The first rows as they would be loaded. What is wrong with any row is told in {@link #notes}.
+   * Returns the first rows as they would be loaded. Problems in any row are reported by {@link
+   * #notes}.
    *
-   * @param types as for {@link #formats}
+   * @param types see {@link #formats}
    */
   public List<List<@Nullable String>> preview(List<@Nullable String> types, int rowsMax) {
     RowConverter converter = new RowConverter(names(), formats(types, false), options);
@@ -308,8 +312,8 @@ public final class RowFile {
   }
 
   /**
-   * Writes the columns with lists and objects as one JSON object for each row, from which their
-   * types are inferred. A key is {@code c} and the index of its column.
+   * Writes the nested columns as one JSON object per row, for type inference. Each key is {@code c}
+   * followed by the column index.
    */
   public void copyNested(Path to) throws IOException {
     int[] nested = IntStream.range(0, names().size()).filter(this::isNested).toArray();
@@ -329,12 +333,11 @@ public final class RowFile {
   }
 
   /**
-   * Copies the rows as UTF-8: every value in quotes, a missing one without; the number of the row
-   * from 0 and its line first.
+   * Copies the rows to a UTF-8 CSV file. Each row starts with its zero-based index and its line
+   * number; values are quoted, and NULL is an unquoted empty field.
    *
-   * @return characters of the longest row
-   * @throws WeirException BAD_INPUT_FILE for the first row that cannot be read, unless such rows
-   *     are put aside
+   * @return the length of the longest row, in characters
+   * @throws WeirException BAD_INPUT_FILE for the first unreadable row, unless such rows are skipped
    */
   public int copy(List<ColumnFormat> formats, Path to, Rejects rejects) throws IOException {
     for (FileNote note : formatNotes) {
@@ -373,7 +376,7 @@ public final class RowFile {
     return longest;
   }
 
-  /** The number of rows that {@link #copy} has written. */
+  /** Returns the number of rows that {@link #copy} wrote. */
   public long copiedRows() {
     return copiedRows;
   }

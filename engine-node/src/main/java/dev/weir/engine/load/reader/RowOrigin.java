@@ -7,34 +7,34 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Where rows come from: a text or a workbook. They can be read more than once. */
+/** A source of rows that can be read repeatedly: delimited text, JSON or a workbook sheet. */
 interface RowOrigin {
 
   /**
-   * The rows.
+   * Opens a cursor over the rows.
    *
-   * @param linesAbove lines at the start that are left out, whatever is in them
-   * @param width of a row; a shorter one of a workbook has empty cells at its end
+   * @param linesAbove the number of leading lines to skip without parsing
+   * @param width the row width; shorter workbook rows are padded with empty cells
    */
   Rows open(long linesAbove, int width) throws IOException;
 
-  /** The first rows that are not blank, at most 1,000; {@code linesAbove} as for {@link #open}. */
+  /** Returns up to 1,000 leading non-blank rows, after skipping {@code linesAbove} lines. */
   List<SampleRow> sample(long linesAbove) throws IOException;
 
-  /** Whether values have types and columns have names of their own, as in JSON. */
+  /** Returns whether the format itself defines value types and column names, as JSON does. */
   default boolean isTyped() {
     return false;
   }
 
-  /** Options that were said or found out. */
+  /** Returns the specified and detected options. */
   Map<FileOption, String> found();
 
-  /** What the sender should know. */
+  /** Returns warnings for the user. */
   List<FileNote> notes();
 
-  /** What separates values; a comma where nothing does. */
+  /** Returns the value delimiter; a comma for formats without one. */
   String delimiter();
 
-  /** What it means that reading failed. */
+  /** Converts a read failure to a user-facing error. */
   WeirException unreadable(IOException failure);
 }

@@ -5,42 +5,45 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a file of text or of a sheet, one after the other. Not thread-safe. */
+/** A cursor over the rows of a text file or sheet. Not thread-safe. */
 interface Rows extends Closeable {
 
   /**
-   * Goes to the next row; false at the end.
+   * Advances to the next row. Returns false at the end.
    *
-   * @throws WeirException BAD_INPUT_FILE when the file cannot be read on
+   * @throws WeirException BAD_INPUT_FILE if the rest of the file is unreadable
    */
   boolean next() throws IOException;
 
-  /** Number of the line in which the row begins, from 1. */
+  /** Returns the one-based line number where the row starts. */
   long line();
 
-  /** Number of values. */
+  /** Returns the number of values in the row. */
   int size();
 
-  /** Why the row cannot be understood; null when it can. */
+  /** Returns why the row is malformed, or null if it is not. */
   @Nullable String fault();
 
-  /** A value without its quotes; empty when there is nothing. */
+  /** Returns a value without its quotes; an empty string if it is missing. */
   String value(int index);
 
-  /** Whether the value was in quotes. */
+  /** Returns whether the value was quoted. */
   boolean isQuoted(int index);
 
-  /** Whether the file stores the value as a number, which always has a decimal point. */
+  /**
+   * Returns whether the file stores the value as a number, in which case the decimal separator is a
+   * point.
+   */
   default boolean isNumber(int index) {
     return false;
   }
 
-  /** Whether there is nothing, not even quotes. */
+  /** Returns whether the value is missing. A quoted empty string is not missing. */
   boolean isMissing(int index);
 
-  /** Whether the row has no value, or only blanks. */
+  /** Returns whether the row is empty or contains only whitespace. */
   boolean isBlank();
 
-  /** The row as text, cut to {@code lengthMax} characters. */
+  /** Returns the row as text, truncated to {@code lengthMax} characters. */
   String row(int lengthMax);
 }

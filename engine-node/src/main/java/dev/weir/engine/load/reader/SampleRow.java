@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * One of the first rows of a file.
+ * A row from the beginning of a file, used for format detection.
  *
- * @param line in which it begins, from 1
- * @param values without their quotes; empty when there is nothing
+ * @param line the one-based line number where the row starts
+ * @param values the unquoted values; empty strings for missing values
  */
 record SampleRow(long line, List<String> values) {
   private static final Pattern RULE = Pattern.compile("[-=_+|*: ]{3,}");
@@ -22,7 +22,7 @@ record SampleRow(long line, List<String> values) {
     return new SampleRow(rows.line(), values);
   }
 
-  /** The same with empty values at its end. */
+  /** Returns this row padded with empty values to {@code width}. */
   SampleRow widened(int width) {
     List<String> all = new ArrayList<>(values);
     while (all.size() < width) {
@@ -35,12 +35,12 @@ record SampleRow(long line, List<String> values) {
     return values.size();
   }
 
-  /** Number of values that are not empty. */
+  /** Returns the number of non-empty values. */
   int filled() {
     return (int) values.stream().filter(value -> !value.isEmpty()).count();
   }
 
-  /** Whether it is a line that is drawn below a heading. */
+  /** Returns whether the row is a separator line, such as dashes under a header. */
   boolean isRule() {
     return isRule(values);
   }
@@ -49,10 +49,10 @@ record SampleRow(long line, List<String> values) {
     return values.stream().allMatch(value -> RULE.matcher(value).matches());
   }
 
-  /** Whether it is a remark, as many programs write them above the data. */
+  /** Returns whether the row is a {@code #} comment, as many tools write above the data. */
   boolean isRemark(int width) {
     String first = values.getFirst();
-    // "# of orders" is a name: there the sign stands for "number".
+    // "# of orders" is a column name, where # means "number".
     boolean name = size() == width && first.toLowerCase(Locale.ROOT).startsWith("# of ");
     return first.startsWith("#")
         && !name

@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of a sheet. Numbers and dates are as ISO 8601 and programs write them. */
+/**
+ * A cursor over the rows of a workbook sheet. Numbers are returned in plain notation and dates in
+ * ISO 8601.
+ */
 final class SheetRows implements Rows {
-  /** The columns A to XFD. */
+  /** Excel's column limit (A to XFD). */
   private static final int COLUMNS_MAX = 16_384;
 
   private static final int LETTERS = 26;
 
-  /** Beyond the exponents of a double. */
+  /** Exceeds the exponent range of a double. */
   private static final int SCALE_MAX = 1_000;
 
   private final WorkbookArchive archive;
@@ -30,7 +33,7 @@ final class SheetRows implements Rows {
   private long line;
 
   /**
-   * @param archive closed with this
+   * @param archive closed when this cursor is closed
    * @param uncalculated receives the position of each formula without a stored result
    */
   SheetRows(
@@ -98,7 +101,7 @@ final class SheetRows implements Rows {
     }
   }
 
-  /** The index from 0 of a reference such as {@code AB12}. */
+  /** Returns the zero-based column index of a cell reference such as {@code AB12}. */
   private static int columnOf(String reference) {
     int column = 0;
     for (int i = 0; i < reference.length() && column <= COLUMNS_MAX; i++) {
@@ -109,7 +112,7 @@ final class SheetRows implements Rows {
     return column - 1;
   }
 
-  /** The value of the cell; for a formula, the result that was stored with it. */
+  /** Returns the cell's value; for a formula, its stored result. */
   private String readCell(int column) throws IOException {
     String type = xml.attribute("t", "n");
     int style = Integer.parseInt(xml.attribute("s", "0"));
@@ -159,7 +162,10 @@ final class SheetRows implements Rows {
     return format.render(number, archive.isDate1904());
   }
 
-  /** A cell of type {@code d}. Spreadsheets have no time zones, but some writers append a Z. */
+  /**
+   * Normalizes a cell of type {@code d}. Spreadsheets have no time zones, but some writers append a
+   * Z.
+   */
   private static String isoDate(String stored, CellFormat format) {
     String text = stored.strip().replaceFirst("^T|Z$", "");
     if (format == CellFormat.TIME) {

@@ -9,18 +9,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds out how a text marks its values: by the delimiter with which most rows have the same number
- * of them. Stateless.
+ * Detects the CSV dialect of a file by choosing the delimiter that gives the most rows the same
+ * number of values.
  */
 final class SyntaxFinder {
-  /** The rarer one is in plain text, the more it tells. */
+  /**
+   * Candidates in order of preference: a character that is rare in ordinary text is stronger
+   * evidence.
+   */
   private static final List<String> DELIMITERS = List.of("\t", "|", ";", ",");
 
   private static final int ROWS_MAX = 1_000;
 
   private SyntaxFinder() {}
 
-  /** Rows of a sample as one syntax reads them; {@code share} of them have the usual size. */
+  /**
+   * The sample as parsed with one dialect. {@code share} is the fraction of rows with the most
+   * common width.
+   */
   private record Trial(CsvSyntax syntax, List<SampleRow> rows, double share, int width) {
     boolean isBetterThan(Trial other) {
       return width > 1 && (other.width < 2 || share > other.share);
@@ -28,8 +34,8 @@ final class SyntaxFinder {
   }
 
   /**
-   * @param given what was said; only the rest is found out
-   * @param isDelimiterGiven whether the delimiter was said
+   * @param given the user-specified settings; only the others are detected
+   * @param isDelimiterGiven whether the user specified the delimiter
    */
   static CsvSyntax find(String sample, CsvSyntax given, boolean isDelimiterGiven) {
     Trial best = null;
@@ -47,7 +53,10 @@ final class SyntaxFinder {
     return best.syntax.withPadded(isPadded(sample, best.syntax));
   }
 
-  /** The usual quotes first; others only where the text has them. */
+  /**
+   * Returns the quoting styles to try: the default, and alternatives only if the sample shows signs
+   * of them.
+   */
   private static List<CsvSyntax> quotings(String sample, CsvSyntax syntax) {
     List<CsvSyntax> all = new ArrayList<>(List.of(syntax));
     if (syntax.quote() != '"' || syntax.escape() != '"') {
@@ -62,7 +71,10 @@ final class SyntaxFinder {
     return all;
   }
 
-  /** Whether values begin and end with apostrophes, as often the one as the other. */
+  /**
+   * Returns whether values appear to be single-quoted, with about as many opening as closing
+   * quotes.
+   */
   private static boolean isInApostrophes(String sample, String delimiter) {
     int begun = count(sample, delimiter + "'") + count(sample, "\n'");
     int ended = count(sample, "'" + delimiter) + count(sample, "'\n") + count(sample, "'\r");
@@ -98,7 +110,7 @@ final class SyntaxFinder {
     return new Trial(syntax, rows, share, width);
   }
 
-  /** The most frequent size; of two the larger. */
+  /** Returns the most frequent row width, preferring the larger on a tie. */
   static int usual(Map<Integer, Integer> sizes) {
     int usual = 1;
     int count = 0;
@@ -112,7 +124,7 @@ final class SyntaxFinder {
     return usual;
   }
 
-  /** Whether a blank follows every delimiter. */
+  /** Returns whether a space follows every delimiter. */
   private static boolean isPadded(String sample, CsvSyntax syntax) {
     int padded = 0;
     try (CsvParser parser = new CsvParser(new StringReader(sample), syntax)) {

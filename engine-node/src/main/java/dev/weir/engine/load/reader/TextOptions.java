@@ -16,23 +16,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was said about how a file is written; null: it is found out.
+ * The user-specified format options of a file. A null option is detected.
  *
- * @param header whether the first line has names
- * @param missing texts of missing values
- * @param encoding name of the character set
- * @param decimal sign of numbers
- * @param order of dates
- * @param pattern of dates and times
- * @param skip lines at the start that are left out
- * @param headerLine the line of the header, from 1; 0: it is found out
- * @param skipAfterHeader rows below the header that are left out
- * @param skipFooter rows at the end that are left out
- * @param skipTotals whether rows of totals are left out; null: they are loaded with a warning
- * @param zone of timestamps without an offset
- * @param rejectRows whether rows that cannot be read are left out
- * @param sheet of a workbook
- * @param tool whose words messages use
+ * @param header whether the file has a header row
+ * @param missing the strings that represent NULL
+ * @param encoding the character set name
+ * @param decimal the decimal separator
+ * @param order the order of day, month and year in dates
+ * @param pattern the date and time format
+ * @param skip the number of leading lines to skip
+ * @param headerLine the header's one-based line number; 0 to detect it
+ * @param skipAfterHeader the number of rows to skip after the header
+ * @param skipFooter the number of trailing rows to skip
+ * @param skipTotals whether to skip totals rows; null to load them with a warning
+ * @param zone the time zone of timestamps without an offset
+ * @param rejectRows whether to skip unreadable rows
+ * @param sheet the workbook sheet to read
+ * @param tool the client whose option syntax is used in messages
  */
 public record TextOptions(
     @Nullable Boolean header,
@@ -56,7 +56,7 @@ public record TextOptions(
     Tool tool) {
 
   /**
-   * @throws WeirException BAD_REQUEST for a value that cannot be
+   * @throws WeirException BAD_REQUEST for an invalid option value
    */
   public static TextOptions of(Map<FileOption, String> said, Tool tool) {
     Parser parser = new Parser(said, tool);
@@ -88,7 +88,7 @@ public record TextOptions(
         tool);
   }
 
-  /** The syntax as far as it was said, otherwise the usual one. */
+  /** Returns the CSV dialect, with defaults for unspecified settings. */
   CsvSyntax syntax() {
     char quotes = quote == null ? '"' : quote;
     return new CsvSyntax(
@@ -134,7 +134,10 @@ public record TextOptions(
       return text;
     }
 
-    /** An empty text is none: a character that no text has. */
+    /**
+     * Parses a single-character option. An empty string disables the option by mapping it to a
+     * noncharacter.
+     */
     @Nullable Character character(FileOption option) {
       String value = said.get(option);
       if (value == null) {
@@ -220,7 +223,7 @@ public record TextOptions(
       return new WeirException(
           ErrorCode.BAD_REQUEST,
           option.name(tool) + " cannot be '" + value + "'",
-          "It takes " + option.accepts() + ": " + option.description());
+          "The option accepts " + option.accepts() + ": " + option.description());
     }
   }
 }

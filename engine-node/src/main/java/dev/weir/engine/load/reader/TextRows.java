@@ -15,15 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rows of delimited text.
+ * A delimited text file as a source of rows.
  *
- * @param skip lines at the start that are left out
+ * @param skip the number of leading lines to skip
  */
 record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool tool)
     implements RowOrigin {
   private static final int SAMPLE_ROWS = 1_000;
 
-  /** The first line by which spreadsheets are told the delimiter. */
+  /** Matches Excel's {@code sep=} first line, which declares the delimiter. */
   private static final Pattern SEPARATOR_LINE = Pattern.compile("(?is)sep=(.)\r?\n.*");
 
   static TextRows of(Path file, TextOptions options) throws IOException {
@@ -81,7 +81,7 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
     return found;
   }
 
-  /** {@link Character#MAX_VALUE} stands for none. */
+  /** {@link Character#MAX_VALUE} means that the option is disabled. */
   private static String character(char one) {
     return one == Character.MAX_VALUE ? "" : String.valueOf(one);
   }

@@ -23,9 +23,9 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a file, which may be compressed.
+ * A text file, possibly compressed, and its character set.
  *
- * @param guessed whether nothing marks the character set: another one may be meant
+ * @param guessed whether the character set was guessed and may be wrong
  */
 record TextSource(Path file, Charset charset, boolean guessed) {
   private static final int SAMPLE_BYTES = 1 << 20;
@@ -34,10 +34,11 @@ record TextSource(Path file, Charset charset, boolean guessed) {
   private static final int ZSTD = 0x28b52ffd;
 
   /**
-   * Finds the character set, in all of the file: the first letter beyond ASCII may come late.
+   * Detects the character set, scanning the whole file because the first non-ASCII byte may come
+   * late.
    *
-   * @param said name of the character set; null: it is found out
-   * @throws WeirException BAD_INPUT_FILE for what is no text, BAD_REQUEST
+   * @param said the user-specified character set name; null to detect it
+   * @throws WeirException BAD_INPUT_FILE if the file is binary, BAD_REQUEST
    */
   static TextSource of(Path file, @Nullable String said) throws IOException {
     byte[] start;
@@ -58,8 +59,9 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     if (Charsets.isBinary(start)) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the file is no text: it has bytes that texts do not have",
-          "Nothing was loaded. Is it damaged, or of another format than its name says?");
+          "the file is not a text file: it contains binary data",
+          "Nothing was loaded. Check that the file is not damaged and that its "
+              + "extension matches its format.");
     }
     byte[] foreign = firstNotUtf8(file);
     return foreign.length == 0
@@ -67,7 +69,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
         : new TextSource(file, Charsets.guess(foreign), true);
   }
 
-  /** The part of the file that is the first to have bytes that UTF-8 cannot have; or nothing. */
+  /** Returns the first chunk of the file that is invalid UTF-8, or an empty array. */
   private static byte[] firstNotUtf8(Path file) throws IOException {
     try (InputStream in = open(file)) {
       byte[] part = in.readNBytes(SAMPLE_BYTES);
@@ -89,7 +91,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     }
   }
 
-  /** The bytes of the file, not compressed. */
+  /** Opens the file, decompressing gzip and Zstandard. */
   static InputStream open(Path file) throws IOException {
     BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
     in.mark(Integer.BYTES);
@@ -104,7 +106,10 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     return first >>> Short.SIZE == GZIP ? new GZIPInputStream(in, 1 << 16) : in;
   }
 
-  /** The text. Bytes that the character set cannot have make reading fail. */
+  /**
+   * Opens a reader that skips the byte order mark and fails on bytes that are invalid in the
+   * character set.
+   */
   Reader reader() throws IOException {
     Reader reader =
         new InputStreamReader(
@@ -121,7 +126,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     return text;
   }
 
-  /** The first part of the text, whole lines if there are any. */
+  /** Returns the beginning of the text, ending at a line break if possible. */
   String sample() throws IOException {
     char[] text = new char[SAMPLE_BYTES];
     int length = 0;
@@ -137,7 +142,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     return length == text.length && end > 0 ? sample.substring(0, end + 1) : sample;
   }
 
-  /** A warning if the character set is a guess. */
+  /** Returns a warning if the character set was guessed. */
   List<FileNote> notes(FileOption.Tool tool) {
     if (!guessed) {
       return List.of();
@@ -149,7 +154,7 @@ record TextSource(Path file, Charset charset, boolean guessed) {
             FileOption.ENCODING));
   }
 
-  /** What it means that the file could not be read. */
+  /** Converts a read failure to a user-facing error. */
   WeirException unreadable(IOException failure) {
     return Unreadable.because(failure, charset);
   }

@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises a row of totals by its label. Stateless. */
+/** Recognizes a totals row by its label. */
 final class TotalsLabel {
   private static final int LENGTH_MAX = 60;
 
-  /** The label is in one of the first columns. */
+  /** Number of leading columns searched for the label. */
   private static final int COLUMNS_MAX = 4;
 
   private static final Set<String> LABELS =
@@ -21,7 +21,7 @@ final class TotalsLabel {
 
   private TotalsLabel() {}
 
-  /** The label of the current row; null if it is not a row of totals. */
+  /** Returns the label of the current row, or null if it is not a totals row. */
   static @Nullable String of(Rows row) {
     for (int i = 0; i < Math.min(COLUMNS_MAX, row.size()); i++) {
       String value = row.value(i).strip();
@@ -30,7 +30,8 @@ final class TotalsLabel {
       }
       String label = value.toLowerCase(Locale.ROOT);
       label = label.endsWith(":") ? label.substring(0, label.length() - 1).strip() : label;
-      // "North Total" may also be a name. As a subtotal, it leaves other cells empty.
+      // "North Total" could be an ordinary name, so it counts as a subtotal only if the row has
+      // empty cells.
       boolean partial = label.startsWith("total ") || label.endsWith(" total");
       if ((LABELS.contains(label) || (partial && hasEmptyCell(row))) && hasNumber(row)) {
         return value;

@@ -9,13 +9,13 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
-/** What it means that a file could not be read to its end. Stateless. */
+/** Converts I/O failures while reading an input file to user-facing errors. */
 final class Unreadable {
 
   private Unreadable() {}
 
   /**
-   * @param charset that the text was read in; null: it was not text yet
+   * @param charset the character set being decoded; null if the failure occurred before decoding
    */
   static WeirException because(IOException failure, @Nullable Charset charset) {
     if (failure instanceof ClosedByInterruptException) {
@@ -24,15 +24,16 @@ final class Unreadable {
     if (charset != null && failure instanceof CharacterCodingException) {
       return new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the file is not written in " + charset.name(),
-          "Nothing was loaded. Say another character set, or none: then it is found out.",
+          "the file is not encoded in " + charset.name(),
+          "Nothing was loaded. Specify a different encoding, or omit the encoding to "
+              + "have it detected.",
           failure);
     }
-    String cause = failure instanceof EOFException ? "it ends too early" : failure.getMessage();
+    String cause = failure instanceof EOFException ? "it is truncated" : failure.getMessage();
     return new WeirException(
         ErrorCode.BAD_INPUT_FILE,
-        "the file cannot be unpacked: " + cause,
-        "Nothing was loaded. Is it whole?",
+        "the file cannot be decompressed: " + cause,
+        "Nothing was loaded. Check that the file is complete.",
         failure);
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A sheet of a workbook as Excel and other spreadsheets save it (.xlsx). Not thread-safe. */
+/** One sheet of an .xlsx workbook as a source of rows. Not thread-safe. */
 final class Workbook implements RowOrigin {
   private static final int SAMPLE_ROWS = 1_000;
 
@@ -40,16 +40,16 @@ final class Workbook implements RowOrigin {
   }
 
   /**
-   * Opens the sheet that the options name, or the first visible sheet.
+   * Opens the sheet named in the options, or else the first visible sheet.
    *
-   * @throws WeirException BAD_INPUT_FILE, BAD_REQUEST when there is no such sheet
+   * @throws WeirException BAD_INPUT_FILE, or BAD_REQUEST if there is no such sheet
    */
   static Workbook of(Path file, TextOptions options) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       if (Arrays.equals(in.readNBytes(COMPOUND_FILE.length), COMPOUND_FILE)) {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
-            "the workbook has a password, or is of the old kind (.xls)",
+            "the workbook is password-protected or in the legacy .xls format",
             "Nothing was loaded. Save it without a password as .xlsx.");
       }
     }
@@ -75,13 +75,13 @@ final class Workbook implements RowOrigin {
                 new WeirException(
                     ErrorCode.BAD_REQUEST,
                     "the workbook has no sheet " + name,
-                    "Its sheets: %s. Select one with %s."
+                    "Available sheets: %s. Select one with %s."
                         .formatted(
                             String.join(", ", sheets.stream().map(Sheet::name).toList()),
                             FileOption.SHEET.name(options.tool()))));
   }
 
-  /** The names of all sheets, in order. */
+  /** Returns the names of all sheets, in order. */
   List<String> sheets() {
     return sheets.stream().map(Sheet::name).toList();
   }
