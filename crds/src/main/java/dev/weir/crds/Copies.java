@@ -5,22 +5,25 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Unchangeable copies in which null means empty, for the constructors of specification records. */
+/** Null-safe defaults and unmodifiable copies for the constructors of spec records. */
 public final class Copies {
 
   private Copies() {}
 
-  /** A copy in the same order; empty for null. Null elements fail. */
+  /** Returns an unmodifiable copy, or an empty list for null. Null elements are rejected. */
   public static <T> List<T> of(@Nullable List<T> list) {
     return list == null ? List.of() : List.copyOf(list);
   }
 
-  /** A copy that keeps the order of the keys, so that what is written back reads as it was. */
+  /**
+   * Returns an unmodifiable copy, or an empty map for null. Preserves key order, so that a resource
+   * serializes as it was written.
+   */
   public static <V> Map<String, V> of(@Nullable Map<String, V> map) {
     return map == null ? Map.of() : java.util.Collections.unmodifiableMap(new LinkedHashMap<>(map));
   }
 
-  /** {@code value}, or {@code otherwise} for null. */
+  /** Returns {@code value}, or {@code otherwise} if it is null. */
   public static <T> T orElse(@Nullable T value, T otherwise) {
     return value == null ? otherwise : value;
   }

@@ -2,12 +2,12 @@ package dev.weir.crds;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What becomes of data when the resource that describes it is deleted. */
+/** Specifies what happens to the data of a resource when the resource is deleted. */
 public enum DeletionPolicy {
-  /** It stays. */
+  /** The data is retained. */
   @JsonProperty("Retain")
   RETAIN,
-  /** It is deleted with the resource. */
+  /** The data is deleted with the resource. */
   @JsonProperty("Delete")
   DELETE
 }

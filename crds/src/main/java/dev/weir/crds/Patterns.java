@@ -1,10 +1,11 @@
 package dev.weir.crds;
 
 /**
- * Regular expressions and lengths that several specifications share. RE2 and Java read them alike.
+ * Regular expressions and length limits shared by several specs. The expressions behave the same in
+ * RE2 and Java.
  */
 public final class Patterns {
-  /** A name inside a resource: of a query, chart, filter or cell. */
+  /** The name of a query, chart, filter or cell within a resource. */
   public static final String PART_NAME = "^[a-z]([-a-z0-9]*[a-z0-9])?$";
 
   public static final int PART_NAME_MAX = 63;
@@ -14,13 +15,16 @@ public final class Patterns {
 
   public static final int OBJECT_NAME_MAX = 253;
 
-  /** One statement. Long enough for generated SQL, short enough for the API server's 1.5 MB. */
+  /**
+   * Maximum length of a statement: enough for generated SQL, and well below the API server's 1.5 MB
+   * object limit.
+   */
   public static final int SQL_MAX = 100_000;
 
   public static final int TITLE_MAX = 200;
   public static final int TEXT_MAX = 100_000;
 
-  /** An SQL name: a column, table or namespace. */
+  /** Maximum length of a column, table or namespace name. */
   public static final int IDENTIFIER_MAX = 255;
 
   private Patterns() {}

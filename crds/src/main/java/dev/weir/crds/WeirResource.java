@@ -4,21 +4,21 @@ import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 
 /**
- * A custom resource of Weir. All are namespaced.
+ * Base class of Weir's custom resources, all of which are namespaced.
  *
- * @param <S> its specification
- * @param <T> its status
+ * @param <S> the spec type
+ * @param <T> the status type
  */
 public abstract class WeirResource<S, T extends WeirStatus> extends CustomResource<S, T>
     implements Namespaced {
 
-  /** Its namespace, {@link ApiGroup#DEFAULT_NAMESPACE} when it names none. */
+  /** Returns the namespace, or {@link ApiGroup#DEFAULT_NAMESPACE} if none is set. */
   public String namespaceOrDefault() {
     String namespace = getMetadata().getNamespace();
     return namespace == null || namespace.isBlank() ? ApiGroup.DEFAULT_NAMESPACE : namespace;
   }
 
-  /** Kind, namespace and name as a person writes them: {@code Table default/flights}. */
+  /** Returns the kind, namespace and name for messages, such as {@code Table default/flights}. */
   public String label() {
     return getKind() + " " + namespaceOrDefault() + "/" + getMetadata().getName();
   }

@@ -4,12 +4,12 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the status of every kind has in common. */
+/** The status fields shared by all resource kinds. */
 public interface WeirStatus {
 
-  /** One for each type, in a fixed order. */
+  /** Returns one condition per type, in a fixed order. */
   List<Condition> conditions();
 
-  /** The generation of the specification that this status is about; null before the first. */
+  /** Returns the generation that this status describes; null before the first reconciliation. */
   @Nullable Long observedGeneration();
 }

@@ -6,14 +6,17 @@ import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 
 /**
- * The end of one attempt.
+ * The result of one attempt to apply a resource.
  *
- * @param status replaces the stored one; equal to it when nothing happened
- * @param retry the cause may go away by itself, so try again later
+ * @param status the new status; equal to the stored status if nothing changed
+ * @param retry whether the failure may be transient, so that the attempt should be repeated later
  */
 public record Applied(WeirStatus status, boolean retry) {
 
-  /** Whether the {@code Ready} condition gives that reason, for example {@link Reason#LOADING}. */
+  /**
+   * Returns whether the {@code Ready} condition has this reason, for example {@link
+   * Reason#LOADING}.
+   */
   public boolean hasReason(Reason reason) {
     return status.conditions().stream()
         .anyMatch(
@@ -22,7 +25,7 @@ public record Applied(WeirStatus status, boolean retry) {
                     && condition.reason().equals(reason.text()));
   }
 
-  /** Whether the {@code Ready} condition is true. */
+  /** Returns whether the {@code Ready} condition is true. */
   public boolean isReady() {
     return Conditions.isTrue(status.conditions(), ConditionType.READY);
   }

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pipeline of one kind: dereference, validate, apply, status. A failure becomes a condition,
- * never an exception.
+ * The reconciliation pipeline for one resource kind: validate, resolve references, apply, compute
+ * the status. Failures are reported as conditions, not thrown.
  */
 final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   private static final String VALID = "the specification is valid";
@@ -34,7 +34,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     return attempt(resource, lookup, now, wanted -> kind.apply(api, wanted));
   }
 
-  /** What {@link #apply} would come to, as far as that can be known without a write. */
+  /** Predicts the result of {@link #apply} as far as possible without writing. */
   Applied check(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
     return attempt(resource, lookup, now, wanted -> kind.check(api, wanted));
   }
@@ -52,13 +52,14 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       String what =
           reference.path() + ": " + reference.kind().text() + " \"" + reference.name() + "\"";
       if (named.isEmpty()) {
-        return waiting(resource, conditions, Reason.REFERENCE_NOT_FOUND, what + " is not there");
+        return waiting(resource, conditions, Reason.REFERENCE_NOT_FOUND, what + " does not exist");
       }
       if (lags(named.get())) {
-        return waiting(resource, conditions, Reason.REFERENCE_NOT_READY, what + " is changing");
+        return waiting(
+            resource, conditions, Reason.REFERENCE_NOT_READY, what + " is being updated");
       }
     }
-    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "every reference was found");
+    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "all references are resolved");
     return act(act, resource, conditions);
   }
 
@@ -70,7 +71,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
         now);
   }
 
-  /** As {@link #apply} of a resource whose warehouse cannot be spoken to yet. */
+  /** Like {@link #apply}, for a resource whose warehouse is not reachable yet. */
   Applied postpone(R resource, Reason reason, String message, Instant now) {
     Conditions conditions = conditions(resource, now);
     Applied refused = refusal(resource, conditions);
@@ -145,7 +146,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     }
   }
 
-  /** What a failure says about the specification. */
+  /** Sets the Accepted and ResolvedRefs conditions that a failure implies. */
   private static void judge(Conditions conditions, Reason reason, String message) {
     if (Failures.refuses(reason)) {
       conditions.fails(ConditionType.ACCEPTED, reason, message);
@@ -169,7 +170,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
         true);
   }
 
-  /** A status that is about an older specification says nothing about this one. */
+  /** Returns whether a referenced resource's status still describes an older generation. */
   private static boolean lags(WeirResource<?, ?> named) {
     Long generation = named.getMetadata().getGeneration();
     @Nullable Long observed =

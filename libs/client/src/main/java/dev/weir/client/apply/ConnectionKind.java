@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies connections: the warehouse connects, and has the tables of the database in its catalog
- * from then on. Each time it looks what tables there are.
+ * Applies Connection resources. The warehouse connects to the external database and exposes its
+ * tables in the catalog. Every apply refreshes the list of tables.
  */
 final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> {
 
@@ -44,7 +44,10 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
         server + " with " + tables + (tables == 1 ? " table" : " tables"));
   }
 
-  /** As the warehouse calls it; null when it does not know the type. */
+  /**
+   * Returns the warehouse's name for a connection type, or null if the warehouse does not support
+   * it.
+   */
   private static @Nullable String typeText(ConnectionType type) {
     return switch (type) {
       case POSTGRESQL -> "PostgreSQL";
@@ -54,7 +57,7 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
     };
   }
 
-  /** What the warehouse has to know. Pure. */
+  /** Builds the settings for CREATE CONNECTION. Has no side effects. */
   static ObjectNode settings(ConnectionSpec spec) {
     ObjectNode settings =
         WeirApi.object().put("type", typeText(spec.type())).put("host", spec.host());
@@ -97,7 +100,7 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
   @Override
   public String delete(WeirApi api, Connection resource) {
     drop(api, name(resource));
-    return "connection " + name(resource) + " was dropped; nothing has changed in its database";
+    return "connection " + name(resource) + " was dropped; the external database is unchanged";
   }
 
   private static void drop(WeirApi api, String name) {

@@ -19,7 +19,7 @@ import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
 import java.time.Instant;
 
-/** Makes resources of every content kind true in one warehouse. Thread-safe. */
+/** Reconciles content resources of all kinds with one warehouse. Thread-safe. */
 public final class ContentAppliers {
   private static final Applier<Table, TableStatus> TABLES = new Applier<>(new TableKind());
   private static final Applier<Dashboard, DashboardStatus> DASHBOARDS =
@@ -36,8 +36,10 @@ public final class ContentAppliers {
   private final ResourceLookup lookup;
 
   /**
-   * @param api of the warehouse, with an administrator's token
-   * @param lookup finds what resources name
+   * Creates the appliers.
+   *
+   * @param api client of the warehouse, with an administrator's token
+   * @param lookup resolves references to other resources
    */
   public ContentAppliers(WeirApi api, ResourceLookup lookup) {
     this.api = api;
@@ -45,13 +47,13 @@ public final class ContentAppliers {
   }
 
   /**
-   * One attempt to make a resource true. A second one of an unchanged resource writes nothing and
-   * gives an equal status.
+   * Makes one attempt to apply a resource. Applying an unchanged resource again writes nothing and
+   * returns an equal status.
    *
-   * @param resource as it is stored, its last status included
-   * @param now for the conditions
-   * @throws WeirException BAD_REQUEST for a kind that is no content; every other failure is a
-   *     condition in the status
+   * @param resource the stored resource, including its last status
+   * @param now the transition time for conditions
+   * @throws WeirException BAD_REQUEST if the kind is not a content kind; all other failures are
+   *     reported as conditions
    */
   public Applied apply(WeirResource<?, ?> resource, Instant now) {
     return switch (resource) {
@@ -66,13 +68,12 @@ public final class ContentAppliers {
   }
 
   /**
-   * What {@link #apply} would come to, as far as that can be known without a write, in the words
-   * that it would use: conditions {@code Accepted} and {@code ResolvedRefs} are those that it would
-   * give.
+   * Predicts the result of {@link #apply} as far as possible without writing. The {@code Accepted}
+   * and {@code ResolvedRefs} conditions, including their messages, are those that it would set.
    *
-   * @param resource as somebody wants to have it stored
-   * @param now for the conditions
-   * @throws WeirException as {@link #apply}
+   * @param resource the resource that the caller wants to store
+   * @param now the transition time for conditions
+   * @throws WeirException like {@link #apply}
    */
   public Applied check(WeirResource<?, ?> resource, Instant now) {
     return switch (resource) {
@@ -86,18 +87,20 @@ public final class ContentAppliers {
     };
   }
 
-  /** The status of a ready table with its current row, byte and file counts. Writes nothing. */
+  /**
+   * Returns the status of a ready table with its current row, byte and file counts. Writes nothing.
+   */
   public Applied count(Table table, Instant now) {
     return TABLES.attempt(table, lookup, now, applied -> TableKind.count(api, applied));
   }
 
   /**
-   * The status of a resource whose warehouse is not there or cannot be spoken to yet.
+   * Returns the status of a resource whose warehouse does not exist or is not reachable yet.
    *
-   * @param reason that conditions give
-   * @param message what it waits for
-   * @param now for the conditions
-   * @throws WeirException BAD_REQUEST for a kind that is no content
+   * @param reason the reason for the conditions
+   * @param message describes what the resource is waiting for
+   * @param now the transition time for conditions
+   * @throws WeirException BAD_REQUEST if the kind is not a content kind
    */
   public static Applied postpone(
       WeirResource<?, ?> resource, Reason reason, String message, Instant now) {
@@ -113,10 +116,10 @@ public final class ContentAppliers {
   }
 
   /**
-   * Undoes what a resource made, as far as its deletion policy says.
+   * Removes the objects that a resource created, as far as its deletion policy allows.
    *
-   * @return what happened, for a person
-   * @throws WeirException when it could not be done; try again later
+   * @return a description of the outcome for the user
+   * @throws WeirException if the deletion fails; retry later
    */
   public String delete(WeirResource<?, ?> resource) {
     return switch (resource) {
@@ -133,7 +136,8 @@ public final class ContentAppliers {
   private static WeirException notContent(WeirResource<?, ?> resource) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        resource.label() + " is not content of a warehouse",
-        "it is made true by the operator, or by the laptop's process itself");
+        resource.label() + " is not a content resource",
+        "this kind is reconciled by the operator, or by the process itself in "
+            + "standalone mode");
   }
 }

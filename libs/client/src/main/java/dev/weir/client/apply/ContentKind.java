@@ -7,29 +7,30 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is special about applying one kind; {@link Applier} does the rest. Stateless. */
+/** The kind-specific steps of the {@link Applier} pipeline. Implementations are stateless. */
 interface ContentKind<R extends WeirResource<?, T>, T extends WeirStatus> {
 
-  /** What it names. Pure. */
+  /** Returns the resources that {@code resource} references. Has no side effects. */
   List<Reference> references(R resource);
 
   /**
-   * Makes it true, and writes nothing when it is.
+   * Applies the resource. Writes nothing if the warehouse already matches it.
    *
-   * @throws dev.weir.contracts.error.WeirException when that cannot be done
+   * @throws dev.weir.contracts.error.WeirException if the resource cannot be applied
    */
   Outcome<T> apply(WeirApi api, R resource);
 
   /**
-   * What {@link #apply} would say, as far as that can be known without a write. Fails as {@link
-   * #apply} would. What is not overridden cannot be known before.
+   * Predicts the outcome of {@link #apply} without writing, and throws the failures that it can
+   * foresee. The default implementation checks nothing.
    */
   default Outcome<T> check(WeirApi api, R resource) {
-    return Outcome.asSpecified(null, "nothing speaks against it");
+    return Outcome.asSpecified(null, "no problems were found");
   }
 
   /**
-   * The status with what every status has. {@code facts} is null before the first success. Pure.
+   * Combines the kind-specific {@code facts} with the common status fields. {@code facts} is null
+   * before the first successful apply. Has no side effects.
    */
   T status(
       R resource,
@@ -38,6 +39,9 @@ interface ContentKind<R extends WeirResource<?, T>, T extends WeirStatus> {
       @Nullable Long generation,
       @Nullable String lastError);
 
-  /** Undoes what deletion undoes; what happened, for a person. Fails as {@link #apply}. */
+  /**
+   * Performs the cleanup for a deleted resource and returns a description of the outcome for the
+   * user. Fails like {@link #apply}.
+   */
   String delete(WeirApi api, R resource);
 }

@@ -11,15 +11,20 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The COPY that loads an object of the warehouse's store. Everything is quoted. Pure. */
+/**
+ * Builds the COPY statement that loads an object from the warehouse's object store. All names and
+ * values are quoted.
+ */
 final class CopyObject {
   private static final Pattern OPTION = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,63}");
 
   private CopyObject() {}
 
   /**
-   * @param table {@code namespace.table}: the last point is the one between them
-   * @throws WeirException BAD_REQUEST for an option that is none
+   * Returns the COPY statement.
+   *
+   * @param table {@code namespace.table}, split at the last dot
+   * @throws WeirException BAD_REQUEST if an option name is malformed
    */
   static String sql(String table, TableLoad load, LoadLocation.BucketObject object) {
     int point = table.lastIndexOf('.');
@@ -41,7 +46,7 @@ final class CopyObject {
   private static List<String> options(TableLoad load) {
     List<String> options = new ArrayList<>();
     options.add("FORMAT " + load.format().name());
-    // Run twice because nobody heard how it ended, it loads once.
+    // LOAD_ID makes the load idempotent, so it can be retried when the outcome is unknown.
     options.add("LOAD_ID " + SqlText.string(load.source()));
     if (load.rowNumberColumn() != null) {
       options.add("GENERATE_KEY " + SqlText.string(load.rowNumberColumn()));
@@ -54,13 +59,15 @@ final class CopyObject {
     return options;
   }
 
-  /** {@code dateFormat} to {@code DATE_FORMAT}, as an upload writes it. */
+  /**
+   * Converts an upload option name such as {@code dateFormat} to its SQL form, {@code DATE_FORMAT}.
+   */
   private static String optionName(String name) {
     if (!OPTION.matcher(name).matches()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "\"" + name + "\" is not an option of COPY",
-          "Options are words, as delimiter.");
+          "\"" + name + "\" is not a valid COPY option",
+          "Use an option name such as delimiter or dateFormat.");
     }
     return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
   }

@@ -9,7 +9,10 @@ import dev.weir.crds.dashboard.DashboardStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies dashboards: the web app checks every query and stores them. */
+/**
+ * Applies Dashboard resources through the web service, which validates every query and stores the
+ * dashboard.
+ */
 final class DashboardKind implements ContentKind<Dashboard, DashboardStatus> {
   private static final String COLLECTION = "/api/v1/dashboards";
 
@@ -57,6 +60,6 @@ final class DashboardKind implements ContentKind<Dashboard, DashboardStatus> {
   public String delete(WeirApi api, Dashboard resource) {
     return WebContent.delete(api, COLLECTION, resource)
         ? resource.label() + " was deleted"
-        : resource.label() + " was not there";
+        : resource.label() + " did not exist";
   }
 }

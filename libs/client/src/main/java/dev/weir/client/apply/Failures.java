@@ -4,7 +4,10 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.condition.Reason;
 
-/** How a failure shows in a condition, and whether to try again. By its code, never by its text. */
+/**
+ * Maps a failure to a condition reason and decides whether to retry. Uses only the error code,
+ * never the message.
+ */
 final class Failures {
 
   private Failures() {}
@@ -24,7 +27,7 @@ final class Failures {
     };
   }
 
-  /** Whether the specification has to be changed: it was looked at, and is wrong. */
+  /** Returns whether the reason means that the spec is invalid and must be changed. */
   static boolean refuses(Reason reason) {
     return switch (reason) {
       case INVALID_SPEC, QUERY_INVALID, INCOMPATIBLE_CHANGE -> true;
@@ -32,11 +35,13 @@ final class Failures {
     };
   }
 
-  /** Whether waiting may help. A table that is missing may yet be made. */
+  /**
+   * Returns whether a later retry may succeed. For example, a missing table may still be created.
+   */
   static boolean mayPass(ErrorCode code) {
     return switch (reason(code)) {
-      // The web app reports different problems of a dashboard as one INVALID_RESOURCE; a table that
-      // is missing may be among them.
+      // The web service reports all problems of a dashboard as one INVALID_RESOURCE, which may
+      // include a missing table.
       case UNAVAILABLE, CONFLICT, TABLE_NOT_FOUND, INVALID_SPEC -> true;
       default -> false;
     };

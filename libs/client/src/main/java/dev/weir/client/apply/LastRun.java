@@ -7,16 +7,18 @@ import dev.weir.crds.condition.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last run of a report or notebook, as conditions show it. A failed run makes the resource
+ * The last run of a report or notebook, as reflected in conditions. A failed run makes the resource
  * {@code Degraded} but leaves it {@code Ready}: only a later run can clear the failure, and a
  * deployment that waits for readiness must not wait for that.
  *
- * @param time when it started, as RFC 3339; null before the first run
- * @param error why it failed; null when it did not, or when no further run is expected
+ * @param time start time in RFC 3339 format; null before the first run
+ * @param error the failure; null if the run succeeded or no further run is expected
  */
 public record LastRun(@Nullable String time, @Nullable String error) {
   /**
-   * @param status as the web service reports it
+   * Extracts the last run from a status.
+   *
+   * @param status the status that the web service reports
    * @param active whether further runs are expected
    */
   public static LastRun of(JsonNode status, boolean active) {

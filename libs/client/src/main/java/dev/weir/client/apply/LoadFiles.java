@@ -5,18 +5,21 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the files that Tables name to where they can be sent from. Thread-safe. */
+/**
+ * Fetches the files that Table resources reference to the local disk, so that they can be uploaded.
+ * Thread-safe.
+ */
 public interface LoadFiles {
 
   /**
-   * The file.
+   * Fetches a file.
    *
-   * @param location where it is
-   * @param source the same as the Table says it
-   * @param resourceFile the file that holds the resource, against which paths are read; null when
-   *     there is none
-   * @throws WeirException BAD_INPUT_FILE when it is not there, STATEMENT_NOT_SUPPORTED for a place
-   *     that cannot be read from here, UNAVAILABLE when that may pass
+   * @param location the parsed location
+   * @param source the location as written in the Table
+   * @param resourceFile the file that defines the resource, against which relative paths are
+   *     resolved; null if there is none
+   * @throws WeirException BAD_INPUT_FILE if the file does not exist, STATEMENT_NOT_SUPPORTED if
+   *     this process cannot read such a location, UNAVAILABLE for a transient failure
    */
   FetchedFile fetch(LoadLocation.Outside location, String source, @Nullable String resourceFile);
 }

@@ -8,7 +8,7 @@ import dev.weir.crds.notebook.NotebookStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies notebooks: the web app checks and stores them. */
+/** Applies Notebook resources through the web service, which validates and stores them. */
 final class NotebookKind implements ContentKind<Notebook, NotebookStatus> {
   private static final String COLLECTION = "/api/v1/notebooks";
 
@@ -65,6 +65,6 @@ final class NotebookKind implements ContentKind<Notebook, NotebookStatus> {
   public String delete(WeirApi api, Notebook resource) {
     return WebContent.delete(api, COLLECTION, resource)
         ? resource.label() + " was deleted"
-        : resource.label() + " was not there";
+        : resource.label() + " did not exist";
   }
 }

@@ -4,13 +4,13 @@ import dev.weir.crds.condition.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applying came to when nothing failed.
+ * The outcome of an apply step that did not fail.
  *
- * @param facts the status without conditions; null when nothing new is known
- * @param ready it is what the specification says; null when that cannot be told yet
- * @param reason why, or why not
- * @param message the same for people
- * @param lastRun null for a kind that has no runs
+ * @param facts the kind-specific status, without conditions; null if there is no new information
+ * @param ready whether the warehouse matches the spec; null if not yet known
+ * @param reason the reason of the Ready condition
+ * @param message the message of the Ready condition
+ * @param lastRun null for kinds that have no runs
  */
 record Outcome<T>(
     @Nullable T facts,

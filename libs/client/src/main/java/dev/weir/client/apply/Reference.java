@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that another one names.
+ * A reference from one resource to another.
  *
- * @param path of the field
- * @param kind of the named one
- * @param name in the same namespace
+ * @param path path of the referencing field
+ * @param kind kind of the referenced resource
+ * @param name name of the referenced resource, in the same namespace
  */
 record Reference(String path, Kind kind, String name) {
 

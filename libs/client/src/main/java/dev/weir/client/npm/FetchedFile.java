@@ -15,32 +15,34 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A file that is to be loaded.
+ * A local file that is ready to be loaded.
  *
- * @param path of it, on this machine
- * @param temporary whether it goes when it is closed
+ * @param path the local path
+ * @param temporary whether {@link #close} deletes the file
  */
 public record FetchedFile(Path path, boolean temporary) implements AutoCloseable {
 
   /**
-   * Whether it is what the Table means.
+   * Verifies the file against the Table's load spec.
    *
-   * @throws WeirException BAD_INPUT_FILE when it is not there or has another checksum
+   * @throws WeirException BAD_INPUT_FILE if the file does not exist or its checksum differs
    */
   public void check(TableLoad load) {
     if (!Files.isRegularFile(path)) {
       throw new WeirException(
-          ErrorCode.BAD_INPUT_FILE, "There is no file " + path + ".", "Check load in the Table.");
+          ErrorCode.BAD_INPUT_FILE,
+          "The file " + path + " does not exist.",
+          "Check spec.load of the Table.");
     }
     if (load.sha256() != null && !sha256(path).equals(load.sha256())) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "The file "
               + path
-              + " is not the one that the Table means: its SHA-256 is "
+              + " does not match the checksum in the Table: its SHA-256 is "
               + sha256(path)
               + ".",
-          "Fetch it anew, or correct sha256 in the Table.");
+          "Download the file again, or correct sha256 in the Table.");
     }
   }
 
@@ -56,7 +58,7 @@ public record FetchedFile(Path path, boolean temporary) implements AutoCloseable
           null,
           e);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has it
+      throw new IllegalStateException(e); // Every JDK supports SHA-256.
     }
   }
 

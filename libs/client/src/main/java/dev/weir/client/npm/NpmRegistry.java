@@ -34,11 +34,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of packages in an npm registry, by its HTTP API: the document of a version names an archive
- * and its hash. Thread-safe.
+ * Fetches files from packages in an npm registry through its HTTP API. A version's metadata
+ * document provides the tarball's URL and hash. Thread-safe.
  */
 public final class NpmRegistry {
-  /** Bytes of an archive, and of a file in it. */
+  /** Maximum size of a tarball, and of a file extracted from it. */
   private static final long BYTES_MAX = 4L << 30;
 
   private static final int DOCUMENT_BYTES_MAX = 16 << 20;
@@ -55,16 +55,16 @@ public final class NpmRegistry {
   private final long bytesMax;
 
   /**
-   * @param registry {@code https://registry.example.com/npm/}
-   * @param folder of temporary files
+   * Creates a client.
+   *
+   * @param registry the base URL, such as {@code https://registry.example.com/npm/}
+   * @param folder directory for temporary files
    */
   public NpmRegistry(URI registry, Path folder) {
     this(registry, folder, BYTES_MAX);
   }
 
-  /**
-   * @param bytesMax of an archive, and of a file in it
-   */
+  /** Creates a client with another size limit for tarballs and extracted files. */
   NpmRegistry(URI registry, Path folder, long bytesMax) {
     this.bytesMax = bytesMax;
     String text = registry.toString();
@@ -73,10 +73,10 @@ public final class NpmRegistry {
   }
 
   /**
-   * A copy of the file, which the caller deletes.
+   * Downloads a file of a package to a temporary file, which the caller must delete.
    *
-   * @throws WeirException BAD_INPUT_FILE when there is no such file or the archive is another than
-   *     the registry says; UNAVAILABLE when the registry does not answer
+   * @throws WeirException BAD_INPUT_FILE if the file does not exist or the tarball fails its
+   *     integrity check; UNAVAILABLE if the registry does not respond
    */
   public Path fetch(NpmFile wanted) {
     Path archive = fetchArchive(wanted);
@@ -90,8 +90,8 @@ public final class NpmRegistry {
   }
 
   /**
-   * A copy of the archive that has the file, which the caller deletes. Fails as {@link #fetch} does
-   * but for the file itself.
+   * Downloads the package's tarball to a temporary file, which the caller must delete. Fails like
+   * {@link #fetch}, but does not check that the tarball contains the file.
    */
   public Path fetchArchive(NpmFile wanted) {
     Path archive = null;
@@ -110,8 +110,8 @@ public final class NpmRegistry {
           .contains(HASH + Base64.getEncoder().encodeToString(hash))) {
         throw bad(
             wanted,
-            "has another content than the registry says, or no " + HASH + " hash",
-            "Ask whoever keeps the registry.");
+            "does not match its integrity hash in the registry, or has no " + HASH + " hash",
+            "Contact the administrator of the registry.");
       }
       complete = true;
       return archive;
@@ -124,7 +124,10 @@ public final class NpmRegistry {
     }
   }
 
-  /** Mirrors hand on documents that name the public registry; npm asks the mirror all the same. */
+  /**
+   * Makes a tarball URL of the public registry relative. Mirrors pass such URLs on unchanged, and
+   * npm also fetches them from the mirror.
+   */
   private static String inRegistry(JsonNode tarball) {
     return PUBLIC_REGISTRY.matcher(tarball.asText()).replaceFirst("");
   }
@@ -133,7 +136,7 @@ public final class NpmRegistry {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
         "Cannot fetch " + nameOf(wanted) + " from " + registry + ": " + cause.getMessage(),
-        "See whether the registry can be reached from where Weir runs; this is tried again.",
+        "Check that the registry is reachable from Weir. The download will be retried.",
         cause);
   }
 
@@ -146,26 +149,26 @@ public final class NpmRegistry {
     HttpResponse<InputStream> answer = get(client, address);
     try (InputStream body = answer.body()) {
       if (answer.statusCode() == HTTP_NOT_FOUND) {
-        throw bad(wanted, "is not in the registry", "Check load in the Table.");
+        throw bad(wanted, "is not in the registry", "Check spec.load of the Table.");
       }
       byte[] text = body.readNBytes(DOCUMENT_BYTES_MAX);
       return JSON.readTree(text);
     }
   }
 
-  /** The archive into {@code target}; its SHA-512. */
+  /** Downloads the tarball to {@code target} and returns its SHA-512 hash. */
   private byte[] download(HttpClient client, URI address, Path target) throws IOException {
     HttpResponse<InputStream> answer = get(client, address);
     try (DigestInputStream body = new DigestInputStream(answer.body(), sha512())) {
       if (answer.statusCode() == HTTP_NOT_FOUND) {
-        throw new IOException(address + " is not there");
+        throw new IOException(address + " was not found");
       }
       bounded(body, target, bytesMax);
       return body.getMessageDigest().digest();
     }
   }
 
-  /** What is there, or that nothing is. */
+  /** Sends a GET request and returns the response if its status is 200 or 404. */
   private static HttpResponse<InputStream> get(HttpClient client, URI address) throws IOException {
     try {
       HttpResponse<InputStream> answer =
@@ -174,11 +177,11 @@ public final class NpmRegistry {
               HttpResponse.BodyHandlers.ofInputStream());
       if (answer.statusCode() != HTTP_OK && answer.statusCode() != HTTP_NOT_FOUND) {
         answer.body().close();
-        throw new IOException(address + " answered " + answer.statusCode());
+        throw new IOException(address + " returned HTTP " + answer.statusCode());
       }
       return answer;
     } catch (IllegalArgumentException e) {
-      throw new IOException(address + " is no address of a web server", e);
+      throw new IOException(address + " is not a valid HTTP URL", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
@@ -189,7 +192,7 @@ public final class NpmRegistry {
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        // Below a folder that has any name.
+        // Ignore the top-level directory, which can have any name.
         String name = entry.getName();
         if (entry.isFile() && name.substring(name.indexOf('/') + 1).equals(wanted.path())) {
           String last = wanted.path().substring(wanted.path().lastIndexOf('/') + 1);
@@ -197,10 +200,10 @@ public final class NpmRegistry {
         }
       }
     }
-    throw bad(wanted, "has no file " + wanted.path(), "Check load in the Table.");
+    throw bad(wanted, "has no file " + wanted.path(), "Check spec.load of the Table.");
   }
 
-  /** Into {@code file}, which is there only if all of it is. */
+  /** Copies the content to {@code file}, and deletes the file if the copy fails. */
   private Path extract(InputStream content, Path file) throws IOException {
     boolean complete = false;
     try {
@@ -214,7 +217,7 @@ public final class NpmRegistry {
     }
   }
 
-  /** Writes a file, and fails when there are more than {@code max} bytes. */
+  /** Copies a stream to a file, and fails if it exceeds {@code max} bytes. */
   private static void bounded(InputStream from, Path file, long max) throws IOException {
     byte[] buffer = new byte[BUFFER];
     long total = 0;
@@ -222,7 +225,7 @@ public final class NpmRegistry {
       for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
         total += read;
         if (total > max) {
-          throw new IOException("it is larger than " + max + " bytes");
+          throw new IOException("the file is larger than " + max + " bytes");
         }
         to.write(buffer, 0, read);
       }
@@ -243,7 +246,7 @@ public final class NpmRegistry {
     try {
       return MessageDigest.getInstance("SHA-512");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has it
+      throw new IllegalStateException(e); // Every JDK supports SHA-512.
     }
   }
 

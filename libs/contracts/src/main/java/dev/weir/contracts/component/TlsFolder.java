@@ -23,26 +23,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The identity that a folder holds, as Kubernetes mounts a Secret with a certificate. The files may
- * be exchanged at any time: they are looked at again with a handshake when they have not been for a
- * second, so that nothing has to run beside. What is half exchanged, or broken, is left alone for
- * the time being. Thread-safe.
+ * Loads a TLS identity from a directory with the layout of a mounted Kubernetes TLS Secret.
+ * Thread-safe.
+ *
+ * <p>The files may be replaced at any time. A handshake rereads them if the last check is more than
+ * a second old, so no background thread is needed. While the files are invalid or only partly
+ * replaced, the previous identity stays in use.
  */
 public final class TlsFolder implements Supplier<TlsIdentity> {
-  /** The certificate, and those that lead to its authority. */
+  /** File with the certificate, followed by its intermediate certificates. */
   public static final String CERTIFICATE = "tls.crt";
 
-  /** The private key in PKCS #8, without a password. */
+  /** File with the unencrypted private key in PKCS #8 format. */
   public static final String KEY = "tls.key";
 
-  /** The authorities that are believed. */
+  /** File with the trusted CA certificates. */
   public static final String AUTHORITIES = "ca.crt";
 
   private static final Logger LOG = LoggerFactory.getLogger(TlsFolder.class);
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final byte[] PROOF = "the key belongs to it".getBytes(StandardCharsets.US_ASCII);
 
-  /** The files as they are. */
+  /** The raw contents of the three files. */
   private record Content(String certificate, String key, String authorities) {}
 
   private final Path folder;
@@ -57,7 +59,9 @@ public final class TlsFolder implements Supplier<TlsIdentity> {
   }
 
   /**
-   * @throws WeirException INVALID_CONFIGURATION when the folder holds no identity now
+   * Loads the identity from {@code folder}.
+   *
+   * @throws WeirException INVALID_CONFIGURATION if the directory holds no valid identity
    */
   public static TlsFolder open(Path folder) {
     try {
@@ -65,8 +69,14 @@ public final class TlsFolder implements Supplier<TlsIdentity> {
     } catch (IOException | GeneralSecurityException e) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "there is no certificate in " + folder + ": " + e.getMessage(),
-          "Mount a folder with " + CERTIFICATE + ", " + KEY + " and " + AUTHORITIES + ".",
+          "cannot load a TLS certificate from " + folder + ": " + e.getMessage(),
+          "Mount a directory that contains "
+              + CERTIFICATE
+              + ", "
+              + KEY
+              + " and "
+              + AUTHORITIES
+              + ".",
           e);
     }
   }
@@ -105,12 +115,13 @@ public final class TlsFolder implements Supplier<TlsIdentity> {
     List<X509Certificate> chain = certificates(content.certificate());
     List<X509Certificate> authorities = certificates(content.authorities());
     if (chain.isEmpty() || authorities.isEmpty()) {
-      throw new GeneralSecurityException("a file has no certificate");
+      throw new GeneralSecurityException(
+          "the certificate file or the CA file contains no certificate");
     }
     PublicKey known = chain.getFirst().getPublicKey();
     PrivateKey key = key(content.key(), known.getAlgorithm());
     if (!isPair(known, key)) {
-      throw new GeneralSecurityException("the key belongs to another certificate");
+      throw new GeneralSecurityException("the private key does not match the certificate");
     }
     return new TlsIdentity(chain, key, authorities);
   }
@@ -130,11 +141,11 @@ public final class TlsFolder implements Supplier<TlsIdentity> {
       return KeyFactory.getInstance(algorithm)
           .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(encoded)));
     } catch (IllegalArgumentException e) {
-      throw new GeneralSecurityException("the key is not in PKCS #8", e);
+      throw new GeneralSecurityException("the private key is not in PKCS #8 format", e);
     }
   }
 
-  /** Of two files that are exchanged one after the other, one may be the old one. */
+  /** Returns whether the keys match. They may not while the files are being replaced one by one. */
   private static boolean isPair(PublicKey known, PrivateKey key) throws GeneralSecurityException {
     Signature signature =
         Signature.getInstance(

@@ -5,16 +5,16 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * What one end of a connection shows, and whom it believes. Immutable; never printed.
+ * The certificate, private key and trusted CAs of one side of a TLS connection. Immutable; the key
+ * is never logged.
  *
- * @param chain its own certificate first, then those that lead to an authority
- * @param key of the first certificate
- * @param authorities that it believes: one, or several while one follows another
+ * @param chain the component's certificate, followed by its intermediate certificates
+ * @param key private key of the first certificate
+ * @param authorities the trusted CA certificates; more than one during a CA rotation
  */
 public record TlsIdentity(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
 
-  /** Defensive copies of the lists. */
   public TlsIdentity {
     chain = List.copyOf(chain);
     authorities = List.copyOf(authorities);

@@ -1,4 +1,6 @@
-/** How parts in different processes prove who they are and say that they are about to stop. */
+/**
+ * Authentication, TLS, keepalive and shutdown signaling between components in different processes.
+ */
 @NullMarked
 package dev.weir.contracts.component;
 

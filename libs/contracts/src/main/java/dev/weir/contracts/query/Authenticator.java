@@ -3,16 +3,18 @@ package dev.weir.contracts.query;
 import dev.weir.contracts.error.WeirException;
 
 /**
- * Turns the bearer token of a request into its caller. Thread-safe; implementations may cache for
- * seconds.
+ * Resolves the bearer token of a request to its caller. Thread-safe; implementations may cache
+ * results for a few seconds.
  */
 @FunctionalInterface
 public interface Authenticator {
 
   /**
-   * @param bearerToken without the scheme, never logged
-   * @throws WeirException UNAUTHENTICATED when it is unknown, revoked or expired; UNAVAILABLE when
-   *     meta does not answer
+   * Returns the caller that the token belongs to.
+   *
+   * @param bearerToken the token without the scheme; never logged
+   * @throws WeirException UNAUTHENTICATED if the token is unknown, revoked or expired; UNAVAILABLE
+   *     if meta does not respond
    */
   Caller authenticate(String bearerToken);
 }

@@ -1,14 +1,14 @@
 package dev.weir.contracts.query;
 
 /**
- * A query whose whole result becomes a file, as its job keeps it.
+ * The payload of a job that exports a complete query result to a file.
  *
- * @param query whose result it is
- * @param format of the file
- * @param name of the file, with its ending
+ * @param query the query to export
+ * @param format the file format
+ * @param name the file name, including its extension
  */
 public record BackgroundExport(BackgroundQuery query, ExportFormat format, String name) {
 
-  /** The kind of its job. */
+  /** The job kind of exports. */
   public static final String JOB_KIND = "export";
 }

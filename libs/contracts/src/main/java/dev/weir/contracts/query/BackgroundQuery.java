@@ -11,17 +11,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that goes on without whoever submitted it, as its job keeps it.
+ * The payload of a job that runs a query in the background, independently of the client that
+ * submitted it.
  *
- * @param sql one statement
- * @param parameters as JSON has them, see {@link #values}
- * @param namespace where unqualified names are looked up; null: {@code default}
- * @param cluster name of the ComputeCluster; null: the default one
- * @param asOf ISO 8601 instant that every table is pinned to; null: now
- * @param timeoutMillis until its deadline; 0: the limit of such queries
- * @param rowsMax the result is cut after so many rows; 0: the limit of the door
+ * @param sql a single statement
+ * @param parameters parameter values in their JSON encoding; see {@link #values}
+ * @param namespace namespace of unqualified names; null for {@code default}
+ * @param cluster name of the ComputeCluster; null for the default cluster
+ * @param asOf ISO 8601 instant to read every table at; null for the current state
+ * @param timeoutMillis query timeout; 0 for the limit of background queries
+ * @param rowsMax number of rows after which the result is truncated; 0 for the server's limit
  * @param cache whether the result cache is used
- * @param cell of the notebook that it is run for, which keeps its first rows; null: none
+ * @param cell the notebook cell that stores the first rows of the result; null if there is none
  */
 public record BackgroundQuery(
     String sql,
@@ -34,10 +35,10 @@ public record BackgroundQuery(
     boolean cache,
     @Nullable Cell cell) {
 
-  /** The kind of its job. */
+  /** The job kind of background queries. */
   public static final String JOB_KIND = "query";
 
-  /** What a job has to know of a request. */
+  /** Creates the job payload for a request. */
   public static BackgroundQuery of(QueryRequest request) {
     List<@Nullable Object> packed = new ArrayList<>();
     request.parameters().forEach(value -> packed.add(pack(value)));
@@ -54,13 +55,13 @@ public record BackgroundQuery(
   }
 
   /**
-   * A cell of a notebook as it is run.
+   * The notebook cell that a query runs for.
    *
-   * @param notebook its slug
-   * @param name of the cell
-   * @param sql as the notebook has it
-   * @param reads statements of the cells that it reads, by their names
-   * @param values of the parameters that it uses, by their names
+   * @param notebook slug of the notebook
+   * @param name name of the cell
+   * @param sql the cell's SQL as stored in the notebook
+   * @param reads SQL of the cells that this cell references, by cell name
+   * @param values values of the parameters that the cell uses, by name
    */
   public record Cell(
       String notebook,
@@ -69,20 +70,25 @@ public record BackgroundQuery(
       Map<String, String> reads,
       Map<String, @Nullable String> values) {}
 
-  /** The same for a cell, with all rows: a notebook shows only the first. */
+  /**
+   * Returns a copy that runs for a notebook cell. It has no row limit, although the notebook
+   * displays only the first rows.
+   */
   public BackgroundQuery withCell(Cell replacement) {
     return new BackgroundQuery(
         sql, parameters, namespace, cluster, asOf, timeoutMillis, 0, cache, replacement);
   }
 
-  /** The parameters as {@link QueryRequest} has them. */
+  /** Returns the parameters decoded to the Java types of {@link QueryRequest}. */
   public List<@Nullable Object> values() {
     List<@Nullable Object> values = new ArrayList<>();
     parameters.forEach(packed -> values.add(unpack(packed)));
     return values;
   }
 
-  /** What JSON has no type for becomes an object: {@code {"date": "2001-02-03"}}. */
+  /**
+   * Encodes a value that JSON has no type for as an object, such as {@code {"date": "2001-02-03"}}.
+   */
   private static @Nullable Object pack(@Nullable Object value) {
     return switch (value) {
       case BigDecimal decimal -> Map.of("decimal", decimal.toString());
@@ -95,7 +101,7 @@ public record BackgroundQuery(
 
   private static @Nullable Object unpack(@Nullable Object packed) {
     if (packed instanceof BigInteger large) {
-      // JSON has no sizes of numbers: one beyond a long was a decimal.
+      // JSON numbers are untyped. An integer beyond the range of long was originally a decimal.
       return new BigDecimal(large);
     }
     if (!(packed instanceof Map<?, ?> typed)) {
@@ -108,7 +114,8 @@ public record BackgroundQuery(
       case "date" -> LocalDate.parse(text);
       case "time" -> LocalDateTime.parse(text);
       case "instant" -> Instant.parse(text);
-      default -> throw new IllegalArgumentException("no value of a query: " + only.getKey());
+      default ->
+          throw new IllegalArgumentException("unknown query parameter type: " + only.getKey());
     };
   }
 }

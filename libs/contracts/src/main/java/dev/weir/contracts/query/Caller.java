@@ -11,12 +11,12 @@ import java.util.stream.Stream;
  *
  * @param tenant name of the tenant
  * @param principal the user's name; stored references use {@code id}
- * @param displayName for people
- * @param roles names of roles, sorted
- * @param admin has every privilege whatever the roles
+ * @param displayName the name shown in the UI
+ * @param roles role names, sorted
+ * @param admin whether the caller has every privilege, regardless of roles
  * @param id see {@link Ids}
- * @param roleRevisions by role id; a revision changes when the role loses a permission
- * @param limitedBy ids of other users; the caller may only do what all of them may do too
+ * @param roleRevisions revisions by role ID; a revision changes when the role loses a permission
+ * @param limitedBy IDs of other users; the caller may do only what all of these users may do too
  * @param tokenId the token that authenticated the request; empty if there is none
  */
 public record Caller(
@@ -32,7 +32,7 @@ public record Caller(
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
 
-  /** A caller whose user and roles are of generation 0, as the built-in administrator is. */
+  /** Creates a caller whose user and roles have generation 0, like the built-in administrator. */
   public Caller(
       String tenant, String principal, String displayName, List<String> roles, boolean admin) {
     this(
@@ -47,7 +47,7 @@ public record Caller(
         "");
   }
 
-  /** The caller for a response of meta. */
+  /** Converts a principal returned by meta. */
   public static Caller of(Principal principal) {
     List<String> roles = List.copyOf(principal.getRolesList());
     if (principal.getId().isEmpty()) {
@@ -71,22 +71,25 @@ public record Caller(
         principal.getTokenId());
   }
 
-  /** Whether this is a guest. */
+  /** Returns whether this is a guest principal, which represents a role rather than a user. */
   public boolean hasNoName() {
     return !admin && roles.size() == 1 && principal.equals(ROLE_PREFIX + roles.getFirst());
   }
 
-  /** Whether the caller is a member of the role with this id. */
+  /** Returns whether the caller is a member of the role with this ID. */
   public boolean hasRole(String roleId) {
     return roleRevisions.containsKey(roleId);
   }
 
-  /** Whether the caller is the user with this id, or an administrator. */
+  /** Returns whether the caller is an administrator or the user with this ID. */
   public boolean isAdminOr(String userId) {
     return admin || id.equals(userId);
   }
 
-  /** A caller with the permissions that both have: this one, unless only it is an administrator. */
+  /**
+   * Returns a caller with the intersection of both callers' permissions. It has this caller's
+   * identity, unless only this caller is an administrator.
+   */
   public Caller limitedBy(Caller other) {
     if (other.admin) {
       return this;

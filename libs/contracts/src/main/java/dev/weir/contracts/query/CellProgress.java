@@ -4,16 +4,16 @@ import dev.weir.contracts.error.ErrorBody;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a cell of a notebook is that was run, as its page shows it.
+ * The progress of a notebook cell's run, as shown on the notebook page.
  *
- * @param cell its name
- * @param query that runs it; a job when it runs in the background
- * @param principal who runs it
- * @param state of the query
- * @param percent 0 to 100; -1 when nobody knows
- * @param message for people, empty when there is nothing to say
- * @param submittedEpochMillis when it was asked for
- * @param error why it failed; null for everybody but who runs it
+ * @param cell name of the cell
+ * @param query ID of the query, or of the job for a background run
+ * @param principal the user who runs the cell
+ * @param state state of the query
+ * @param percent 0 to 100; -1 if unknown
+ * @param message progress text for display; may be empty
+ * @param submittedEpochMillis when the run was submitted
+ * @param error the failure; null for everyone except the user who ran the cell
  */
 public record CellProgress(
     String cell,

@@ -5,16 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one statement makes a table or view of.
+ * The lineage of one statement: the tables and columns from which it derives a table or view.
  *
- * @param target {@code namespace.table} that it writes
- * @param replaced whether the table is new, or is made anew: what it was made of before counts no
- *     more
- * @param renamedFrom what the table was called until now; null unless the statement renames it
- * @param sources tables and views that the statement names, {@code namespace.table}, without the
- *     target
- * @param columns by column of the target those of other tables that its values come from; without
- *     those that come from none; null when the statement does not tell it for certain
+ * @param target the {@code namespace.table} that the statement writes
+ * @param replaced whether the table is created or replaced, which discards its previous lineage
+ * @param renamedFrom the table's previous name; null unless the statement renames it
+ * @param sources the tables and views that the statement references, as {@code namespace.table},
+ *     excluding the target
+ * @param columns the source columns of each target column, omitting target columns that have none;
+ *     null if column lineage cannot be determined with certainty
  */
 public record Derivation(
     String target,
@@ -23,12 +22,12 @@ public record Derivation(
     List<String> sources,
     @Nullable Map<String, List<SourceColumn>> columns) {
 
-  /** A table without rows that is new, or takes the place of another one. */
+  /** Returns the lineage of an empty table that was created or replaced. */
   public static Derivation ofNothing(String target) {
     return new Derivation(target, true, null, List.of(), Map.of());
   }
 
-  /** A table that has another name now. */
+  /** Returns the lineage of a renamed table. */
   public static Derivation renamed(String from, String to) {
     return new Derivation(to, true, from, List.of(), Map.of());
   }

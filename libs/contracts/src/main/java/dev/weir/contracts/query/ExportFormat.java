@@ -1,6 +1,6 @@
 package dev.weir.contracts.query;
 
-/** What a result can be exported as. */
+/** The file formats in which a result can be exported. */
 public enum ExportFormat {
   CSV("csv", "text/csv;charset=utf-8"),
   XLSX("xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
@@ -14,7 +14,7 @@ public enum ExportFormat {
     this.mediaType = mediaType;
   }
 
-  /** Of a file's name, without the dot. */
+  /** Returns the file extension, without the dot. */
   public String ending() {
     return ending;
   }

@@ -1,13 +1,13 @@
 package dev.weir.contracts.query;
 
 /**
- * A file that a worker has made of a result.
+ * A file that a worker exported from a query result.
  *
- * @param name with its ending
- * @param format of the file
- * @param bytes of the file
- * @param rows of the result
- * @param expiresEpochMillis when it is deleted
+ * @param name the file name, including its extension
+ * @param format the file format
+ * @param bytes the file size
+ * @param rows the number of exported rows
+ * @param expiresEpochMillis when the file is deleted
  */
 public record ExportedFile(
     String name, ExportFormat format, long bytes, long rows, long expiresEpochMillis) {

@@ -6,57 +6,74 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What can be said about a file that is loaded, by the same names at every tool. What is not said
- * is found out from the file.
+ * The options for loading a file, shared by SQL, the CLI and the REST API. Options that are not
+ * specified are detected from the file.
  */
 public enum FileOption {
-  FORMAT("csv|json|parquet|xlsx", "The format of the file; by its content and name when absent."),
+  FORMAT(
+      "csv|json|parquet|xlsx",
+      "The file format. Detected from the content and file name by default."),
   HEADER(
       "true|false",
-      "Whether the first line has the names of the columns. When absent, the columns of the table"
-          + " decide, or for a new table the file."),
-  DELIMITER("TEXT", "What separates the values of a line, as ; or \\t."),
-  QUOTE("CHARACTER", "What encloses a value that contains a delimiter; usually \"."),
-  ESCAPE("CHARACTER", "What stands before a quote inside of a quoted value; usually a quote."),
+      "Whether the first line contains the column names. By default, detected from the "
+          + "table's columns, or from the file for a new table."),
+  DELIMITER("TEXT", "The field delimiter, such as ; or \\t."),
+  QUOTE("CHARACTER", "The quote character around values that contain the delimiter; usually \"."),
+  ESCAPE(
+      "CHARACTER",
+      "The character that escapes a quote inside a quoted value; usually another quote."),
   NULL(
       "TEXT",
-      "The text of a missing value, as n/a. An empty value without quotes is missing in any case."),
-  ENCODING("NAME", "The character set, as utf-8, utf-16, windows-1252 or shift_jis."),
-  DECIMAL("point|comma", "The decimal sign of numbers; the other one may separate thousands."),
+      "The string that represents NULL, such as n/a. An unquoted empty value is always " + "NULL."),
+  ENCODING("NAME", "The character encoding, such as utf-8, utf-16, windows-1252 or shift_jis."),
+  DECIMAL(
+      "point|comma",
+      "The decimal separator. The other character is accepted as a thousands separator."),
   DATE_FORMAT(
       "dmy|mdy|ymd|FORMAT",
-      "The order of day, month and year, or a format as %d.%m.%Y, for dates and timestamps."),
-  TIMESTAMP_FORMAT("FORMAT", "A format of timestamps, as %d.%m.%Y %H:%M."),
-  COMMENT("CHARACTER", "Lines that begin with it are no rows."),
-  SKIP("NUMBER", "So many lines at the start of the file are left out."),
-  SHEET("NAME", "The sheet of a workbook; the first one when absent."),
+      "The order of day, month and year in dates and timestamps, or a format such as "
+          + "%d.%m.%Y."),
+  TIMESTAMP_FORMAT("FORMAT", "The format of timestamps, such as %d.%m.%Y %H:%M."),
+  COMMENT("CHARACTER", "Lines that begin with this character are ignored."),
+  SKIP("NUMBER", "The number of lines to skip at the start of the file."),
+  SHEET("NAME", "The worksheet to load. Defaults to the first sheet."),
   ON_ERROR(
       "fail|report",
-      "fail: the first row that cannot be read refuses the file. report: the good rows are loaded,"
-          + " the bad ones counted and kept in a report."),
+      "fail: the first invalid row fails the load. report: valid rows are loaded, and "
+          + "invalid rows are counted and stored in a report."),
   ON_CONFLICT(
       "error|replace",
-      "A row whose key is in the table refuses the file, or takes the place of the old row."),
+      "How to handle a row whose primary key is already in the table: fail the load, or"
+          + " replace the existing row."),
   PRIMARY_KEY(
-      "COLUMN,…", "Makes the table when it is not there, with these columns as its primary key."),
-  GENERATE_KEY("COLUMN", "Numbers the rows in a column of this name that the file does not have."),
+      "COLUMN,…", "Creates the table if it does not exist, with these columns as its primary key."),
+  GENERATE_KEY(
+      "COLUMN",
+      "Adds a column with this name that numbers the rows. The file must not have such a "
+          + "column."),
   IF_EXISTS(
       "append|replace|fail",
-      "What happens to a table that is there: it gets the rows, the file takes its place, or the"
-          + " file is refused."),
-  LOAD_ID("TEXT", "A name of this load: the table remembers it, and a second one adds nothing."),
-  SHA256("HEX", "The SHA-256 of the file: another content is refused."),
-  NULL_VALUES("TEXT,…", "Several texts of missing values, separated by commas."),
-  HEADER_LINE("NUMBER", "The line of the header, from 1. The lines above it are left out."),
+      "How to handle an existing table: append the rows, replace the table, or fail the"
+          + " load."),
+  LOAD_ID(
+      "TEXT",
+      "An idempotency key that is recorded in the table. A second load with the same key "
+          + "adds no rows."),
+  SHA256("HEX", "The expected SHA-256 checksum of the file. The load fails if it does not match."),
+  NULL_VALUES("TEXT,…", "A comma-separated list of strings that represent NULL."),
+  HEADER_LINE(
+      "NUMBER", "The line number of the header, starting at 1. The lines above it are skipped."),
   SKIP_AFTER_HEADER(
-      "NUMBER", "The number of rows below the header to leave out, such as a line of units."),
-  SKIP_FOOTER("NUMBER", "The number of rows at the end of each file to leave out."),
+      "NUMBER", "The number of rows to skip below the header, such as a line of units."),
+  SKIP_FOOTER("NUMBER", "The number of rows to skip at the end of each file."),
   TOTALS(
       "keep|skip",
-      "Loads or leaves out rows with a label such as Total."
-          + " When absent, they are loaded with a warning."),
+      "Whether to load or skip rows with a label such as Total. By default, they are "
+          + "loaded with a warning."),
   TIME_ZONE(
-      "ZONE", "The time zone of timestamps without a UTC offset, as Europe/Oslo. Not for Parquet.");
+      "ZONE",
+      "The time zone of timestamps without a UTC offset, such as Europe/Oslo. Does not "
+          + "apply to Parquet.");
 
   private final String values;
   private final String description;
@@ -66,27 +83,30 @@ public enum FileOption {
     this.description = description;
   }
 
-  /** A tool, by how it writes an option. */
+  /** An interface that accepts load options, each with its own syntax. */
   public enum Tool {
-    /** {@code ON_ERROR 'report'}, in the brackets of COPY. */
+    /** {@code ON_ERROR 'report'}, in the option list of COPY. */
     SQL,
     /** {@code --on-error report}, after {@code ./weir load}. */
     COMMAND,
-    /** {@code onError=report}, in the query of an upload and in the resource Table. */
+    /** {@code onError=report}, in the query string of an upload and in a Table resource. */
     REST
   }
 
-  /** What may be given, for documentation: {@code fail|report}. */
+  /** Returns the accepted values for documentation, such as {@code fail|report}. */
   public String accepts() {
     return values;
   }
 
-  /** One or two sentences. */
+  /** Returns the help text of the option. */
   public String description() {
     return description;
   }
 
-  /** The name at {@code tool}: {@code ON_ERROR}, {@code --on-error} or {@code onError}. */
+  /**
+   * Returns the option's name in the syntax of {@code tool}: {@code ON_ERROR}, {@code --on-error}
+   * or {@code onError}.
+   */
   public String name(Tool tool) {
     return switch (tool) {
       case SQL -> name();
@@ -95,7 +115,7 @@ public enum FileOption {
     };
   }
 
-  /** The option with a value, as somebody writes it at {@code tool}. */
+  /** Formats the option and a value in the syntax of {@code tool}. */
   public String with(String value, Tool tool) {
     return switch (tool) {
       case SQL -> name() + " " + SqlText.string(value);
@@ -107,7 +127,7 @@ public enum FileOption {
     };
   }
 
-  /** The option of that name, as any tool writes it. */
+  /** Finds an option by its name in any of the syntaxes. */
   public static Optional<FileOption> find(String name) {
     String plain = plain(name);
     return Stream.of(values()).filter(option -> plain(option.name()).equals(plain)).findFirst();

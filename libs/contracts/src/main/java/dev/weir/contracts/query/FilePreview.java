@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a file would be loaded.
+ * A preview of how a file would be loaded.
  *
  * @param format {@code csv}, {@code json}, {@code parquet} or {@code xlsx}
- * @param options that were given or found out, by their names in the query of an upload: sent with
- *     the upload they read the file as this preview does
- * @param sheets of a workbook, in order; otherwise empty
- * @param columns names and types that they would have in a new table
- * @param rows the first ones, at most 100; values as text, cut to 1,000 characters
- * @param notes what the sender should look at before loading
+ * @param options the specified and detected options, by query parameter name; an upload with these
+ *     options parses the file as this preview did
+ * @param sheets the worksheet names in order; empty unless the file is a workbook
+ * @param columns the names and types that the columns would have in a new table
+ * @param rows at most the first 100 rows, with values as strings truncated to 1,000 characters
+ * @param notes warnings and errors to review before loading
  */
 public record FilePreview(
     String format,
@@ -26,18 +26,19 @@ public record FilePreview(
   /**
    * A column of the file.
    *
-   * @param name in the file, or made up when it has no names
-   * @param type SQL type, as {@code BIGINT}
-   * @param tableColumn column of the table that it goes to; null: none, or the table is new
+   * @param name the name in the file; generated if the file has no header
+   * @param type SQL type, such as {@code BIGINT}
+   * @param tableColumn the table column that it is loaded into; null if there is none or the table
+   *     is new
    */
   public record FileColumn(String name, String type, @Nullable String tableColumn) {}
 
   /**
-   * Something about the file.
+   * A warning or error about the file.
    *
    * @param message one or two sentences
-   * @param option that settles it, by its name in the query of an upload; null: none does
-   * @param refuses the file cannot be loaded like this
+   * @param option query parameter name of the option that resolves it; null if there is none
+   * @param refuses whether it prevents the file from being loaded
    */
   public record FileNote(String message, @Nullable String option, boolean refuses) {}
 }

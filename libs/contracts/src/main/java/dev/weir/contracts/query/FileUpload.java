@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is sent to become rows of a table.
+ * A file that is uploaded to be loaded into a table.
  *
- * @param caller who sends it
+ * @param caller the uploading user
  * @param table {@code namespace.table}
- * @param format of COPY; null: told by {@code fileName}
- * @param fileName as the sender calls it
- * @param bytes as announced, to refuse early; -1 when unknown
- * @param options of COPY as query parameters are written, {@code onError=report}; the last value of
- *     each counts
+ * @param format the COPY format; null to infer it from {@code fileName}
+ * @param fileName the file name that the client sent
+ * @param bytes the declared size, used to reject an upload early; -1 if unknown
+ * @param options COPY options as query parameters, such as {@code onError=report}; the last value
+ *     of each option wins
  */
 public record FileUpload(
     Caller caller,

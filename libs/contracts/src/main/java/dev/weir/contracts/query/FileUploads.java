@@ -3,28 +3,31 @@ package dev.weir.contracts.query;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Files into tables, beside the {@link QueryGateway} that loads them. Thread-safe. */
+/**
+ * Accepts uploaded files and loads them into tables through the {@link QueryGateway}. Thread-safe.
+ */
 public interface FileUploads {
 
   /**
-   * Reads {@code body} to its end and submits the COPY of it, so that loading is a query as any
-   * other, with progress, history and cancel. A body that breaks off leaves nothing.
+   * Reads {@code body} completely and submits a COPY statement for it, so that the load has
+   * progress, history and cancellation like any other query. An interrupted upload leaves no data
+   * behind.
    *
-   * @return the query as it is then
-   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST, BAD_INPUT_FILE, DISK_FULL and what
-   *     {@link QueryGateway#submit} throws: nothing was kept
-   * @throws IOException the body's
+   * @return the status of the submitted query
+   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST, BAD_INPUT_FILE, DISK_FULL, or a
+   *     failure of {@link QueryGateway#submit}; nothing is stored in these cases
+   * @throws IOException if reading the body fails
    */
   QueryStatus load(FileUpload upload, InputStream body) throws IOException;
 
   /**
-   * Reads {@code body}, a file or its first part, and says how it would be loaded. Nothing of it is
-   * kept.
+   * Reads {@code body}, a whole file or its beginning, and returns how it would be loaded. Nothing
+   * is stored.
    *
-   * @param upload whose table may be empty: then a new one is meant
+   * @param upload the upload; an empty table name previews a load into a new table
    * @throws dev.weir.contracts.error.WeirException BAD_REQUEST, BAD_INPUT_FILE, DISK_FULL,
    *     TABLE_NOT_FOUND
-   * @throws IOException the body's
+   * @throws IOException if reading the body fails
    */
   FilePreview preview(FileUpload upload, InputStream body) throws IOException;
 }

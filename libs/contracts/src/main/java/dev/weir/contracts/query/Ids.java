@@ -1,9 +1,10 @@
 package dev.weir.contracts.query;
 
 /**
- * Ids of users and roles. An id is the name plus a generation that counts the holders of that name,
- * so a user or role that is dropped and created again inherits nothing. Generation 0 is the bare
- * name, which is how earlier releases stored references. Ids are stored and compared, never shown.
+ * IDs of users and roles. An ID is the name plus a generation that increases each time the name is
+ * reused, so a user or role that is dropped and created again inherits nothing. Generation 0 is the
+ * bare name, which is how earlier releases stored references. IDs are stored and compared, but
+ * never displayed.
  */
 public final class Ids {
   /** A control character, which no name can contain. */
@@ -11,12 +12,12 @@ public final class Ids {
 
   private Ids() {}
 
-  /** The id of a generation of a name. */
+  /** Returns the ID for a name and generation. */
   public static String of(String name, int generation) {
     return generation == 0 ? name : name + SEPARATOR + generation;
   }
 
-  /** The name in an id. */
+  /** Returns the name part of an ID. */
   public static String name(String id) {
     int separator = id.indexOf(SEPARATOR);
     return separator < 0 ? id : id.substring(0, separator);

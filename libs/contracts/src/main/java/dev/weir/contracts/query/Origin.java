@@ -3,11 +3,11 @@ package dev.weir.contracts.query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a query is for, so that its cost is attributed to the object that caused it.
+ * The source of a query, used to attribute its cost to the object that caused it.
  *
- * @param kind where it came from
- * @param name of the dashboard, notebook or report, {@code namespace/name}; null for ad-hoc kinds
- * @param part chart or cell; null when it is for the whole
+ * @param kind the kind of source
+ * @param name {@code namespace/name} of the dashboard, notebook or report; null for ad hoc queries
+ * @param part the chart or cell; null if the query belongs to the whole object
  */
 public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
 
@@ -20,12 +20,12 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
     CLI,
     REST,
     FLIGHT_SQL,
-    /** A job, whose id is the name. */
+    /** A background job. The origin's name is the job ID. */
     JOB,
     SYSTEM
   }
 
-  /** An origin that is not a stored object. */
+  /** Returns an origin that is not a stored object. */
   public static Origin of(Kind kind) {
     return new Origin(kind, null, null);
   }

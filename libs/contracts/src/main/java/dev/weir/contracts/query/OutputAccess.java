@@ -8,23 +8,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permissions with which an output (rows, an error text, an image) was produced. It is stored
- * with the output, and {@code OutputGuard} compares it with the permissions of each viewer.
+ * The permissions with which an output (rows, an error message, an image) was produced. It is
+ * stored with the output, and {@code OutputGuard} compares it with the permissions of each viewer.
  *
  * @param sources the tables and views that were read
- * @param producer null if the output depends on the sources only; otherwise the user for whom it
+ * @param producer null if the output depends only on the sources; otherwise the user for whom it
  *     was produced, as for SHOW GRANTS or {@code information_schema}
  */
 public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
   /**
    * A table or view as it was read.
    *
-   * @param namespace its levels
+   * @param namespace the levels of its namespace
    * @param uuid distinguishes it from a later relation of the same name
    * @param restriction the hash of the policy; empty if it had no row filter and no column mask
    */
   public record Source(List<String> namespace, String name, String uuid, String restriction) {
-    /** The source for a response of meta. */
+    /** Converts a relation returned by meta. */
     public static Source of(Relation relation) {
       Policy policy = relation.getPolicy();
       boolean unrestricted = policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
@@ -36,19 +36,25 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
     }
   }
 
-  /** A user with the revisions of its roles; the fields are those of {@link Caller}. */
+  /**
+   * The user who produced an output, with the revisions of their roles. The fields are those of
+   * {@link Caller}.
+   */
   public record Producer(String id, boolean admin, Map<String, Long> roleRevisions) {}
 
-  /** For output that contains no data. */
+  /** The access of an output that contains no data. */
   public static final OutputAccess PUBLIC = new OutputAccess(List.of(), null);
 
-  /** For output that may depend on any permission of the caller. */
+  /** Returns the access of an output that may depend on any permission of the caller. */
   public static OutputAccess personal(Caller caller) {
     return new OutputAccess(
         List.of(), new Producer(caller.id(), caller.admin(), caller.roleRevisions()));
   }
 
-  /** For output that contains both this output and the other, produced by the same caller. */
+  /**
+   * Returns the access of an output that combines this output and {@code other}, both produced by
+   * the same caller.
+   */
   public OutputAccess and(OutputAccess other) {
     return new OutputAccess(
         Stream.concat(sources.stream(), other.sources.stream()).distinct().toList(),

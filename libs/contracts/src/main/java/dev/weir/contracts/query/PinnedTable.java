@@ -3,12 +3,12 @@ package dev.weir.contracts.query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a table was when a query read it.
+ * The snapshot of a table that a query read.
  *
  * @param name {@code namespace.table}
- * @param snapshotId digits, as text because clients whose numbers are doubles would change them;
- *     null for a table without a snapshot
- * @param committedEpochMillis when that snapshot was committed; null as {@code snapshotId}
+ * @param snapshotId the ID as a string, because clients that parse numbers as doubles would lose
+ *     precision; null if the table has no snapshot
+ * @param committedEpochMillis commit time of the snapshot; null if the table has no snapshot
  */
 public record PinnedTable(
     String name, @Nullable String snapshotId, @Nullable Long committedEpochMillis) {}

@@ -7,63 +7,64 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The door for SQL: every query of every part goes through it, so that it is authorised, cached,
- * admitted, accounted and explained in one place. Thread-safe.
+ * The entry point for SQL. Every component submits its queries here, so that authorization,
+ * caching, admission, accounting and EXPLAIN happen in one place. Thread-safe.
  */
 public interface QueryGateway {
 
   /**
-   * Takes a statement and returns at once; it is parsed, queued and run on other threads.
+   * Submits a statement and returns immediately. It is parsed, queued and run on other threads.
    *
-   * @throws WeirException QUEUE_FULL, STATEMENT_TOO_LARGE, BAD_REQUEST: nothing was kept
+   * @throws WeirException QUEUE_FULL, STATEMENT_TOO_LARGE or BAD_REQUEST; no query is created in
+   *     these cases
    */
   QueryHandle submit(QueryRequest request);
 
   /**
-   * Takes a statement that goes on when this process ends. Its result can be read by the same id
-   * until it expires.
+   * Submits a statement as a background job, which outlives this process. Its result can be read
+   * under the same ID until it expires.
    *
-   * @throws WeirException QUEUE_FULL, and what {@link #describe} throws: nothing was kept;
-   *     STATEMENT_NOT_SUPPORTED where there are no workers
+   * @throws WeirException QUEUE_FULL or a failure of {@link #describe}, in which case no job is
+   *     created; STATEMENT_NOT_SUPPORTED if the server has no workers
    */
   default QueryHandle submitInBackground(QueryRequest request) {
     throw new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED,
-        "This server has no workers that could go on with the statement.",
-        "Run it without 'async', or ask a web server of the warehouse.");
+        "This server has no workers to run the statement in the background.",
+        "Run it without 'async', or submit it to the warehouse's web service.");
   }
 
   /**
-   * Runs a short statement and waits for it. The fast path of charts: a cached answer is returned
-   * without a change of thread.
+   * Runs a short statement and waits for it. This is the fast path for charts: a cached result is
+   * returned on the calling thread.
    *
    * @return a handle whose state is SUCCEEDED
-   * @throws WeirException the query's failure
+   * @throws WeirException if the query fails
    */
   QueryHandle run(QueryRequest request);
 
   /**
-   * Parses, resolves and authorises a statement without running it.
+   * Parses, resolves and authorizes a statement without running it.
    *
-   * @throws WeirException as {@link #run} would, as far as that is known without running
+   * @throws WeirException for the failures of {@link #run} that can be detected before execution
    */
   StatementDescription describe(QueryRequest request);
 
-  /** The query of that id when {@code caller} owns it or is an administrator. */
+  /** Returns the query with this ID if {@code caller} owns it or is an administrator. */
   Optional<QueryHandle> find(String queryId, Caller caller);
 
   /**
-   * Queries, newest first: the caller's own, or everybody's for an administrator.
+   * Lists the caller's queries, newest first. An administrator sees the queries of all users.
    *
-   * @param limit at most so many, 1 to 1,000
+   * @param limit maximum number of queries, from 1 to 1,000
    */
   List<QueryStatus> history(Caller caller, int limit);
 
   /**
-   * What statements of all people have done with tables, told once to those who add it up: each
-   * gateway remembers its last ones for a while.
+   * Returns the table usage of all users' statements that the caller has not yet collected. Each
+   * gateway retains only its recent entries.
    *
-   * @param known by id of a gateway's log, the number of the last use that is known
+   * @param known the sequence number of the last collected entry, by gateway log ID
    */
   default List<TableUseLog> uses(Map<String, Long> known) {
     return List.of();

@@ -11,29 +11,29 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * A query that was submitted, and its result, which is kept (in memory when small, on disk
- * otherwise) until it expires. Thread-safe.
+ * A submitted query and its result. The result is retained until it expires, in memory if it is
+ * small and on disk otherwise. Thread-safe.
  */
 public interface QueryHandle {
 
   String id();
 
-  /** The query as it is now. */
+  /** Returns the current status. */
   QueryStatus status();
 
   /**
-   * Waits until the state is final.
+   * Waits until the query reaches a final state.
    *
    * @return the final status, whose state may be FAILED or CANCELLED
-   * @throws InterruptedException when the waiting thread is interrupted; the query goes on
+   * @throws InterruptedException if the waiting thread is interrupted; the query keeps running
    */
   QueryStatus await() throws InterruptedException;
 
   /**
-   * Waits until the state is final, but no longer than {@code max}.
+   * Waits at most {@code max} for the query to reach a final state.
    *
-   * @return the status then
-   * @throws InterruptedException when the waiting thread is interrupted; the query goes on
+   * @return the status when the wait ends
+   * @throws InterruptedException if the waiting thread is interrupted; the query keeps running
    */
   default QueryStatus await(Duration max) throws InterruptedException {
     CompletableFuture<QueryStatus> last = new CompletableFuture<>();
@@ -53,32 +53,33 @@ public interface QueryHandle {
   }
 
   /**
-   * Calls {@code listener} with the status now, at every change of state, at most every 100 ms
-   * while it runs, and last with the final status. The listener must not block.
+   * Calls {@code listener} with the current status, on every state change, at most every 100 ms
+   * while the query runs, and finally with the final status. The listener must not block.
    *
-   * @return closing it ends the calls, not the query
+   * @return a subscription; closing it stops the notifications but not the query
    */
   Subscription follow(Consumer<QueryStatus> listener);
 
-  /** Asks the query to stop. Returns at once; the final state may still be SUCCEEDED. */
+  /** Requests cancellation and returns immediately. The final state may still be SUCCEEDED. */
   void cancel();
 
   /**
-   * Writes rows of the result of a query that succeeded, as a JSON array of arrays in column order.
-   * Integers beyond 2^53 and decimals are strings; dates and timestamps ISO 8601; NaN and
-   * infinities are the strings {@code "NaN"}, {@code "Infinity"}, {@code "-Infinity"}; binary is
-   * base64; lists, structs and maps are JSON.
+   * Writes result rows of a successful query as a JSON array of arrays in column order.
    *
-   * @param offset first row, from 0
-   * @param rowsMax at most so many rows; fewer at the end of the result
-   * @throws WeirException the query's own failure; QUERY_NOT_FOUND when the result has expired
+   * <p>Decimals and integers beyond 2^53 are strings; dates and timestamps are ISO 8601; NaN and
+   * infinities are the strings {@code "NaN"}, {@code "Infinity"} and {@code "-Infinity"}; binary is
+   * base64; lists, structs and maps are nested JSON.
+   *
+   * @param offset 0-based index of the first row
+   * @param rowsMax maximum number of rows to write
+   * @throws WeirException the query's own failure, or QUERY_NOT_FOUND if the result has expired
    */
   void writeJsonRows(long offset, int rowsMax, OutputStream out) throws IOException;
 
-  /** Writes the whole result as an Arrow IPC stream. Fails as {@link #writeJsonRows}. */
+  /** Writes the whole result as an Arrow IPC stream. Fails like {@link #writeJsonRows}. */
   void writeArrow(OutputStream out) throws IOException;
 
-  /** Ends the calls of {@link #follow}. */
+  /** A listener registration from {@link #follow}. Closing it stops the notifications. */
   interface Subscription extends AutoCloseable {
     @Override
     void close();

@@ -7,27 +7,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One statement to run.
+ * A request to run one statement.
  *
- * @param caller who asks
- * @param sql one statement
- * @param parameters values of {@code ?} and {@code $1}, in order; types as in {@link
- *     TableFilter#values()}, and java.time.LocalDate, LocalDateTime, Instant and byte[]
- * @param filters restrictions of tables for this query only
- * @param defaultNamespace where unqualified names are looked up; null: {@code default}
- * @param origin what it is for
- * @param cluster name of the ComputeCluster; null: the default one
- * @param asOf pins every table to what it was at that time; null: now
- * @param timeoutMillis until the deadline, from submission; 0: the limit of the cluster
- * @param rowsMax the result is cut after so many rows and says so; 0: the limit of the door
- * @param useCache false: neither read nor fill the result cache
- * @param parameterRows for a change that is made for many rows of parameters, in one commit: the
- *     file that has them, as COPY names it; null: {@code parameters} are the only row. Stays in the
- *     process
- * @param writeId of all submissions with this id that change the rows of a table, at most one
- *     commits and the others return its count; null: every submission commits. Set by jobs only
- * @param timeZone session time zone of a query: it decides {@code current_date} and every
- *     conversion between TIMESTAMPTZ and a local date or time
+ * @param caller the principal that runs the statement
+ * @param sql a single statement
+ * @param parameters values for {@code ?} and {@code $1}, in order; of the types of {@link
+ *     TableFilter#values()}, or LocalDate, LocalDateTime, Instant or byte[]
+ * @param filters table filters that apply to this query only
+ * @param defaultNamespace namespace of unqualified names; null for {@code default}
+ * @param origin the source of the query
+ * @param cluster name of the ComputeCluster; null for the default cluster
+ * @param asOf instant to read every table at; null for the current state
+ * @param timeoutMillis timeout from submission; 0 for the cluster's limit
+ * @param rowsMax number of rows after which the result is cut off and marked as truncated; 0 for
+ *     the server's limit
+ * @param useCache false to neither read nor populate the result cache
+ * @param parameterRows for a batch write in one commit, the file of parameter rows, referenced as
+ *     in COPY; null if {@code parameters} is the only row. Never sent to another process
+ * @param writeId idempotency key: of all writes with this ID, at most one commits and the others
+ *     return its row count; null if every submission commits. Set only by jobs
+ * @param timeZone the session time zone, which determines {@code current_date} and every conversion
+ *     between TIMESTAMPTZ and a local date or time
  */
 public record QueryRequest(
     Caller caller,
@@ -45,7 +45,7 @@ public record QueryRequest(
     @Nullable String writeId,
     ZoneId timeZone) {
 
-  /** A statement that runs once, in UTC. */
+  /** Creates a request in UTC, without a parameter file or write ID. */
   public QueryRequest(
       Caller caller,
       String sql,
@@ -75,13 +75,12 @@ public record QueryRequest(
         ZoneOffset.UTC);
   }
 
-  /** The plain case: no parameters, no filters, everything else by default. */
+  /** Creates a request with default settings and no parameters or filters. */
   public static QueryRequest of(Caller caller, String sql, Origin origin) {
     return new QueryRequest(
         caller, sql, List.of(), List.of(), null, origin, null, null, 0, 0, true);
   }
 
-  /** The same with other values for its parameters. */
   public QueryRequest withParameters(List<@Nullable Object> replacement) {
     return new QueryRequest(
         caller,
@@ -100,7 +99,6 @@ public record QueryRequest(
         timeZone);
   }
 
-  /** The same on another cluster. */
   public QueryRequest withCluster(@Nullable String name) {
     return new QueryRequest(
         caller,
@@ -119,7 +117,7 @@ public record QueryRequest(
         timeZone);
   }
 
-  /** The same for each row of a file, see {@link #parameterRows}. */
+  /** Returns a copy that runs once for each row of a file; see {@link #parameterRows}. */
   public QueryRequest withParameterRows(String file) {
     return new QueryRequest(
         caller,
@@ -138,7 +136,6 @@ public record QueryRequest(
         timeZone);
   }
 
-  /** The same with a {@link #writeId}. */
   public QueryRequest withWriteId(@Nullable String id) {
     return new QueryRequest(
         caller,
@@ -157,7 +154,7 @@ public record QueryRequest(
         timeZone);
   }
 
-  /** The same with {@code filters} instead of its own. */
+  /** Returns a copy whose filters are replaced, not extended. */
   public QueryRequest withFilters(List<TableFilter> replacement) {
     return new QueryRequest(
         caller,
@@ -176,7 +173,6 @@ public record QueryRequest(
         timeZone);
   }
 
-  /** The same in another session time zone. */
   public QueryRequest withTimeZone(ZoneId zone) {
     return new QueryRequest(
         caller,
@@ -195,7 +191,6 @@ public record QueryRequest(
         zone.normalized());
   }
 
-  /** The same with another {@link #rowsMax}. */
   public QueryRequest withRowsMax(long limit) {
     return new QueryRequest(
         caller,

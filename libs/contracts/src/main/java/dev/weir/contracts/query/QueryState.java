@@ -1,6 +1,6 @@
 package dev.weir.contracts.query;
 
-/** Where a query is. The last three are final. */
+/** The lifecycle state of a query. SUCCEEDED, FAILED and CANCELLED are final. */
 public enum QueryState {
   QUEUED,
   PLANNING,
@@ -9,7 +9,7 @@ public enum QueryState {
   FAILED,
   CANCELLED;
 
-  /** Whether nothing more will happen. */
+  /** Returns whether the query has finished. */
   public boolean isFinal() {
     return this == SUCCEEDED || this == FAILED || this == CANCELLED;
   }

@@ -3,28 +3,30 @@ package dev.weir.contracts.query;
 import java.util.List;
 
 /**
- * What a query took and touched. Grows while it runs; final once its state is.
+ * The execution statistics of a query. They are updated while the query runs and are final once it
+ * has finished.
  *
- * @param cacheHit the answer came from the result cache
- * @param queuedMicros waiting for admission, a wake-up included
- * @param planMicros parsing, resolving, authorising, planning of file access
- * @param runMicros in the SQL engine, until the last batch was made
- * @param totalMicros from submission to the last batch, or until now
- * @param cpuMicros of all threads of the SQL engine; 0 when it cannot tell
- * @param rowsReturned rows of the result so far
- * @param bytesReturned bytes of the result so far, as Arrow; of a load that runs, those of the file
- * @param rowsRead rows of the row groups that were read; while it runs, the part that is done of
- *     the rows of the files that are read
- * @param bytesRead compressed bytes of the column chunks that were read; 0 until that is known,
- *     when it has ended
- * @param bytesFetched of the object store's, which were not on the node's disk yet; 0 when it has
- *     none in between, until the query has ended, and for the result cache
- * @param rowsTotal rows of all files of the pinned snapshots; 0 under a row filter, as is rowsRead
- * @param filesRead data files that were read
- * @param filesTotal data files of the pinned snapshots
- * @param percent of the work done, 0 to 100; -1 when unknown
- * @param truncated the result was cut at the row limit
- * @param tables what was read
+ * @param cacheHit whether the result came from the result cache
+ * @param queuedMicros time waiting for admission, including a cluster wake-up
+ * @param planMicros time for parsing, resolving, authorizing and planning file access
+ * @param runMicros time in the SQL engine until the last batch was produced
+ * @param totalMicros time from submission to the last batch, or until now
+ * @param cpuMicros CPU time of all SQL engine threads; 0 if unknown
+ * @param rowsReturned result rows so far
+ * @param bytesReturned Arrow size of the result so far; for a running load, the size of the file
+ * @param rowsRead rows in the row groups that were read; while the query runs, an estimate from its
+ *     progress
+ * @param bytesRead compressed size of the column chunks that were read; 0 until the query has
+ *     finished
+ * @param bytesFetched bytes fetched from the object store because they were not in the disk cache;
+ *     0 without a disk cache, on a result cache hit, and until the query has finished
+ * @param rowsTotal rows in all files of the pinned snapshots; like rowsRead, 0 if a row filter
+ *     applies
+ * @param filesRead number of data files read
+ * @param filesTotal number of data files in the pinned snapshots
+ * @param percent progress from 0 to 100; -1 if unknown
+ * @param truncated whether the result was cut off at the row limit
+ * @param tables the table snapshots that were read
  */
 public record QueryStats(
     boolean cacheHit,
@@ -44,7 +46,7 @@ public record QueryStats(
     double percent,
     boolean truncated,
     List<PinnedTable> tables) {
-  /** These statistics without the row counts of the tables, which a row filter hides. */
+  /** Returns these statistics without the tables' row counts, which a row filter must hide. */
   public QueryStats withoutRowCounts() {
     return new QueryStats(
         cacheHit,

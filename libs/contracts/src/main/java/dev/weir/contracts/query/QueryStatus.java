@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query as its owner sees it at one moment.
+ * A snapshot of a query's status, as its owner sees it.
  *
- * @param id unique, sortable by time
- * @param sql the statement as it was sent, cut to 10,000 characters
- * @param principal who asked
- * @param origin what it is for
- * @param state where it is
+ * @param id unique ID that sorts by time
+ * @param sql the submitted statement, truncated to 10,000 characters
+ * @param principal the user who submitted the query
+ * @param origin the source of the query
+ * @param state the lifecycle state
  * @param statementKind {@code SELECT}, {@code INSERT}, {@code CREATE TABLE} and so on; null before
- *     it is parsed
- * @param columns of the result; empty until they are known
- * @param stats so far
+ *     parsing
+ * @param columns the result columns; empty until they are known
+ * @param stats the statistics so far
  * @param error null unless the state is FAILED or CANCELLED
- * @param submittedEpochMillis when it came
- * @param warnings about a statement that succeeded, for its user to read; empty for most
- * @param access the permissions behind its rows and error; null if an earlier version stored the
- *     status. Not part of the REST API
+ * @param submittedEpochMillis when the query was submitted
+ * @param warnings user-facing warnings of a successful statement; usually empty
+ * @param access the permissions with which its rows and error were produced; null if an earlier
+ *     version stored the status. Not part of the REST API
  */
 public record QueryStatus(
     String id,
@@ -38,12 +38,12 @@ public record QueryStatus(
   /** The {@link #statementKind} of USE CLUSTER, which clients apply to their later statements. */
   public static final String USE_CLUSTER_KIND = "USE CLUSTER";
 
-  /** A status that an earlier version stored has no warnings. */
+  /** Accepts null warnings, because statuses stored by an earlier version have none. */
   public QueryStatus {
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
   }
 
-  /** A status without warnings, whose output is not stored. */
+  /** Creates a status without warnings, for a query whose output is not stored. */
   public QueryStatus(
       String id,
       String sql,
@@ -70,7 +70,7 @@ public record QueryStatus(
         null);
   }
 
-  /** This status as that of a job, under whose id the result is stored. */
+  /** Returns a copy with the ID and submission time of the job under which the result is stored. */
   public QueryStatus ofJob(String jobId, long submitted) {
     return new QueryStatus(
         jobId,
@@ -87,7 +87,7 @@ public record QueryStatus(
         access);
   }
 
-  /** This status with another statement text and error. */
+  /** Returns a copy with another statement text and error. */
   public QueryStatus withText(String shownSql, ErrorBody.@Nullable Detail shownError) {
     return new QueryStatus(
         id,
@@ -104,7 +104,10 @@ public record QueryStatus(
         access);
   }
 
-  /** This status for a viewer who may not see its output. */
+  /**
+   * Returns a copy for a viewer who may not see the output, without warnings and with a redacted
+   * error.
+   */
   public QueryStatus withoutOutput(ErrorBody.@Nullable Detail hiddenError) {
     return new QueryStatus(
         id,
@@ -121,7 +124,6 @@ public record QueryStatus(
         access);
   }
 
-  /** This status with other permissions behind it. */
   public QueryStatus withAccess(@Nullable OutputAccess replacement) {
     return new QueryStatus(
         id,

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 /**
  * The resources that one user consumed from one origin on one ComputeCluster on one day.
  *
- * @param day of submission, in UTC
+ * @param day the day of submission, in UTC
  * @param queries all statements, including failed ones and cache hits
  * @param unmeasuredQueries statements whose CPU time and scanned bytes are not included: the engine
  *     reports them only for queries that succeed

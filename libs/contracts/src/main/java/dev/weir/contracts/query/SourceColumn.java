@@ -1,9 +1,9 @@
 package dev.weir.contracts.query;
 
 /**
- * A column that values come from.
+ * A source column in column lineage.
  *
- * @param table {@code namespace.table}, of a view too
- * @param column name, as the catalog spells it
+ * @param table the table or view, as {@code namespace.table}
+ * @param column the column name as spelled in the catalog
  */
 public record SourceColumn(String table, String column) {}

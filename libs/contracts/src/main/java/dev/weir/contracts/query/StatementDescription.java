@@ -5,15 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a statement would do, found out without running it.
+ * The description of a statement, determined without running it.
  *
  * @param kind {@code SELECT}, {@code INSERT} and so on
- * @param columns of its result
- * @param parameterTypes SQL types of its parameters, in order; {@code UNKNOWN} where the engine
- *     cannot tell
- * @param tables it reads, {@code namespace.table}, views replaced by what they read
- * @param tableColumns of those tables, the columns that the answer may depend on; null when that is
- *     not told
+ * @param columns the result columns
+ * @param parameterTypes SQL types of the parameters, in order; {@code UNKNOWN} if the engine cannot
+ *     infer a type
+ * @param tables the tables that it reads, as {@code namespace.table}, with views expanded to their
+ *     base tables
+ * @param tableColumns for each of those tables, the columns that the result may depend on; null if
+ *     unknown
  */
 public record StatementDescription(
     String kind,

@@ -4,23 +4,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A restriction of one table for the length of one query, as dashboard filters and cross-filters
- * make it. It becomes part of the view that the query sees, exactly as a row filter does, so the
- * statement itself stays as it was written, and files are pruned by it. A table that the statement
+ * A filter on one table for the duration of one query, as created by dashboard filters and
+ * cross-filters.
+ *
+ * <p>Like a row filter, it is added to the view through which the query reads the table, so the
+ * statement is not rewritten and the filter prunes files. A filter on a table that the statement
  * does not read is ignored.
  *
  * @param table {@code namespace.table}, or {@code table} in the default namespace
- * @param column name of a column of the table
- * @param operator how the column is compared
- * @param values one for comparisons, two for {@code BETWEEN} (low, high, both inclusive), any
- *     number for {@code IN} and {@code NOT_IN}, none for {@code IS_NULL} and {@code IS_NOT_NULL}.
- *     Each is String, Long, Double, BigDecimal, Boolean, or null inside {@code IN}; text is
- *     converted to the column's type (dates as ISO 8601)
+ * @param column the column to filter on
+ * @param operator the comparison
+ * @param values one value for comparisons, two for {@code BETWEEN} (low and high, both inclusive),
+ *     any number for {@code IN} and {@code NOT_IN}, none for {@code IS_NULL} and {@code
+ *     IS_NOT_NULL}. Each is a String, Long, Double, BigDecimal or Boolean, or null in an {@code IN}
+ *     list. Strings are cast to the column's type, with dates in ISO 8601
  */
 public record TableFilter(
     String table, String column, Operator operator, List<@Nullable Object> values) {
 
-  /** How a column is compared. */
+  /** The comparison operators of a filter. */
   public enum Operator {
     EQ,
     NE,

@@ -3,17 +3,18 @@ package dev.weir.contracts.query;
 import java.util.List;
 
 /**
- * A statement that succeeded, by what it did with tables.
+ * The table usage and lineage of one successful statement.
  *
- * @param number of the use in the log of its gateway, from 1 on
- * @param tenant whose tables they are
- * @param principal who asked
- * @param origin what it was for
- * @param sql its text, cut to {@link #SQL_MAX} characters
- * @param endedEpochMillis when it ended
- * @param reads tables and views that were read, {@code namespace.table}, those behind views too
- * @param made what it made of what
- * @param views what the views that it read are made of, as far as the gateway has not told it yet
+ * @param number sequence number in the gateway's log, starting at 1
+ * @param tenant the tenant that owns the tables
+ * @param principal the user who ran the statement
+ * @param origin the source of the statement
+ * @param sql the statement, truncated to {@link #SQL_MAX} characters
+ * @param endedEpochMillis when the statement finished
+ * @param reads the tables and views that were read, directly or through views, as {@code
+ *     namespace.table}
+ * @param made lineage of the tables and views that it wrote
+ * @param views lineage of the views that it read, unless the gateway has already reported it
  */
 public record TableUse(
     long number,
@@ -25,6 +26,6 @@ public record TableUse(
     List<String> reads,
     List<Derivation> made,
     List<Derivation> views) {
-  /** Characters of a statement that are kept. */
+  /** Maximum number of characters of a statement that are recorded. */
   public static final int SQL_MAX = 1_000;
 }

@@ -3,9 +3,10 @@ package dev.weir.contracts.query;
 import java.util.List;
 
 /**
- * Uses of tables that one gateway remembers.
+ * The recent table usage entries of one gateway.
  *
- * @param id of the gateway's process
- * @param uses in the order of their numbers; some are missing when they were asked for too late
+ * @param id ID of the gateway process
+ * @param uses entries in sequence order; there are gaps if entries were evicted before they were
+ *     collected
  */
 public record TableUseLog(String id, List<TableUse> uses) {}

@@ -1,4 +1,4 @@
-/** The port by which web, workers and doors ask the gateway. */
+/** The query gateway interface and its types, used by the web service, workers and API servers. */
 @NullMarked
 package dev.weir.contracts.query;
 
