@@ -11,8 +11,8 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
 /**
- * Reads values that DuckDB prints, in statistics above all, as Iceberg's values: dates as days,
- * times and timestamps as microseconds. Stateless.
+ * Parses values as DuckDB prints them, mainly in statistics, into Iceberg's internal
+ * representation: dates as days, times and timestamps as microseconds. Stateless.
  */
 public final class PrintedValue {
   private static final Pattern DATE = Pattern.compile("(\\d+)-(\\d\\d)-(\\d\\d)( \\(BC\\))?");
@@ -25,9 +25,9 @@ public final class PrintedValue {
   private PrintedValue() {}
 
   /**
-   * The value of that text.
+   * Parses the text as a value of the given type.
    *
-   * @throws RuntimeException when it is not the text of a value of {@code type}
+   * @throws RuntimeException if the text is not a valid value of {@code type}
    */
   public static Object of(Type type, String text) {
     return switch (type.typeId()) {
@@ -43,7 +43,7 @@ public final class PrintedValue {
       case STRING -> text;
       case UUID -> UUID.fromString(text);
       case BINARY, FIXED -> ByteBuffer.wrap(HexFormat.of().parseHex(text));
-      default -> throw new IllegalArgumentException("no bounds for " + type);
+      default -> throw new IllegalArgumentException("bounds are not supported for type " + type);
     };
   }
 
@@ -55,7 +55,7 @@ public final class PrintedValue {
     };
   }
 
-  // DuckDB keeps infinite dates as the outermost numbers, and so they are in the file.
+  // DuckDB stores infinite dates as the extreme integer values, in Parquet files too.
   private static long days(String text) {
     if (text.equals("infinity")) {
       return Integer.MAX_VALUE;
@@ -68,7 +68,7 @@ public final class PrintedValue {
       throw new IllegalArgumentException("not a date: " + text);
     }
     int year = Integer.parseInt(date.group(1));
-    // 1 BC is the year 0.
+    // 1 BC is year 0 in the proleptic calendar.
     return LocalDate.of(
             date.group(4) == null ? year : 1 - year,
             Integer.parseInt(date.group(2)),
@@ -96,7 +96,7 @@ public final class PrintedValue {
     if (text.equals("-infinity")) {
       return -Long.MAX_VALUE;
     }
-    // Near the lower edge the day alone does not fit, although with its time it does.
+    // Near the minimum timestamp, the day's midnight overflows although the full timestamp fits.
     long days = days(text);
     long micros =
         days < 0

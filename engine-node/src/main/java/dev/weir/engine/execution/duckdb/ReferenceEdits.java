@@ -11,28 +11,35 @@ import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replaces the name of a table in a query, and takes its AT away. Pure. */
+/**
+ * Builds the text edits that replace a table name in a query and remove its AT clause. Stateless.
+ */
 final class ReferenceEdits {
-  /** Tokens of a name with its dots, and of AT behind it; longer ones are no reference. */
+  /**
+   * The most tokens to scan for a dotted table name and its AT clause; longer references are
+   * rejected.
+   */
   private static final int TOKENS_MAX = 200;
 
   private ReferenceEdits() {}
 
   /**
-   * @param text what the reference's places are in
-   * @param replacement the full name to stand there
+   * Returns the edits for one table reference.
+   *
+   * @param text the query that the reference's offsets refer to
+   * @param replacement the fully qualified name to substitute
    */
   static List<Edit> of(String text, TableReference reference, String replacement) {
     if (reference.start() < 0) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "this form cannot name " + String.join(".", reference.path()),
-          "Write SELECT * FROM it instead.");
+          "this statement form cannot refer to " + String.join(".", reference.path()),
+          "Replace the name with a subquery: (SELECT * FROM name).");
     }
     List<Token> tokens = SqlLexer.tokenize(text, reference.start(), TOKENS_MAX);
     int last = 2 * reference.path().size() - 2;
     if (tokens.size() <= last) {
-      throw new IllegalStateException("no table name at " + reference.start());
+      throw new IllegalStateException("no table name at offset " + reference.start());
     }
     List<Edit> edits = new ArrayList<>();
     boolean pinned = reference.atUnit() != null;
@@ -48,7 +55,7 @@ final class ReferenceEdits {
     return edits;
   }
 
-  /** The last AT of the reference that is not in parentheses: before it stands the alias. */
+  /** Finds the reference's last AT keyword outside parentheses. The alias, if any, precedes it. */
   private static int indexOfAt(String text, List<Token> tokens, int from, int end) {
     int found = -1;
     int depth = 0;
@@ -84,7 +91,7 @@ final class ReferenceEdits {
   private static WeirException tooLong() {
     return new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED,
-        "AT is too long",
-        "Write AT (VERSION => snapshot id) or AT (TIMESTAMP => '…') behind the table's name.");
+        "the AT clause is too long",
+        "Write AT (VERSION => snapshot id) or AT (TIMESTAMP => '…') after the table name.");
   }
 }

@@ -3,7 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import java.util.Locale;
 import java.util.Set;
 
-/** Names that the SQL engine takes for a database where a namespace is meant. */
+/** Namespace names that DuckDB would interpret as one of its own databases. */
 final class ReservedNames {
   private static final Set<String> DATABASES = Set.of("memory", "system", "temp");
 

@@ -33,7 +33,7 @@ final class ResourceBudget {
   private long memoryBytes;
   private long spillBytes;
 
-  /** A share of the node for one piece of work, until it is closed. */
+  /** A reservation of node memory and spill space for one operation, held until closed. */
   final class Claim implements AutoCloseable {
     private final ClusterDefinition cluster;
 
@@ -41,7 +41,7 @@ final class ResourceBudget {
       this.cluster = cluster;
     }
 
-    /** The memory that the work may use. */
+    /** Returns the memory that the operation may use. */
     long memoryBytes() {
       long limit =
           cluster.hasMemoryBytes()
@@ -50,7 +50,7 @@ final class ResourceBudget {
       return Math.min(limit, node.memoryBytesMax());
     }
 
-    /** Whether the work may use less than the whole memory of the node. */
+    /** Returns whether the operation is limited to less than the node's memory. */
     boolean limitsMemory() {
       return memoryBytes() < node.memoryBytesMax();
     }
@@ -62,7 +62,9 @@ final class ResourceBudget {
   }
 
   /**
-   * @param root a connection that nothing else runs statements on
+   * Creates the budget.
+   *
+   * @param root a connection reserved for changing settings
    * @param node the limits that the database was started with
    */
   ResourceBudget(DuckDBConnection root, EngineConfig.SqlEngine node) {
@@ -73,7 +75,9 @@ final class ResourceBudget {
   }
 
   /**
-   * @param cluster null for work that only the node limits
+   * Adds a claim and adjusts DuckDB's limits.
+   *
+   * @param cluster null if only the node's limits apply
    */
   synchronized Claim claim(@Nullable ClusterDefinition cluster) {
     Claim claim = new Claim(cluster == null ? ClusterDefinition.getDefaultInstance() : cluster);
@@ -102,7 +106,10 @@ final class ResourceBudget {
     }
   }
 
-  /** The spill limit is per cluster, not per query. Clusters without one share the node's. */
+  /**
+   * Sums the spill limits, which apply per cluster rather than per query. Clusters without a limit
+   * share the node's.
+   */
   private long spillOfClaims() {
     Map<String, Long> byCluster = new HashMap<>();
     for (Claim claim : claims) {
@@ -118,7 +125,10 @@ final class ResourceBudget {
         : byCluster.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** DuckDB refuses a limit below the current use; the next claim or release tries again. */
+  /**
+   * Applies a setting and returns whether it succeeded. DuckDB rejects a limit below current usage;
+   * the next claim or release retries.
+   */
   private boolean set(String setting, long bytes) {
     try (Statement statement = root.createStatement()) {
       statement.execute("SET " + setting + " = '" + bytes + "B'");

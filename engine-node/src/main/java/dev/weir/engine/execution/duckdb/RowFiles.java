@@ -19,8 +19,8 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes rows that come in Arrow as Parquet files. It has an SQL engine of its own, which starts
- * with the first file, so that its limits are not those of queries. Thread-safe.
+ * Writes Arrow streams as Parquet files. Uses a separate DuckDB instance, started on first use, so
+ * that it does not share the resource limits of queries. Thread-safe.
  */
 public final class RowFiles implements AutoCloseable {
   private static final String MEMORY = "512MB";
@@ -35,10 +35,10 @@ public final class RowFiles implements AutoCloseable {
   }
 
   /**
-   * Reads {@code rows} to their end; they stay with the caller.
+   * Writes all of {@code rows} to a file. The caller retains ownership of the reader.
    *
-   * @param file that is not there yet
-   * @throws IOException when the rows break off or the file cannot be written
+   * @param file a path that does not exist yet
+   * @throws IOException if the stream fails or the file cannot be written
    */
   public void write(ArrowReader rows, Path file) throws IOException {
     List<Field> fields = rows.getVectorSchemaRoot().getSchema().getFields();
@@ -60,7 +60,10 @@ public final class RowFiles implements AutoCloseable {
     }
   }
 
-  /** A column in which every value is missing has no type, which files do not know. */
+  /**
+   * Returns a REPLACE clause that casts columns of Arrow's null type to VARCHAR, because Parquet
+   * files need a concrete type.
+   */
   private static String typed(List<Field> fields) {
     String columns =
         fields.stream()
@@ -94,7 +97,7 @@ public final class RowFiles implements AutoCloseable {
       try {
         engine.close();
       } catch (SQLException e) {
-        throw new IllegalStateException("closing a connection never fails", e);
+        throw new IllegalStateException("failed to close a DuckDB connection", e);
       }
     }
   }

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.json.JsonMappers;
 
 /**
- * What the SQL engine says of a run.
+ * DuckDB's profile of one query execution.
  *
- * @param root the profile; a missing node when there is none
+ * @param root the profile's JSON; a missing node if there is no profile
  */
 public record RunProfile(JsonNode root) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final double MICROS_PER_SECOND = 1e6;
 
-  /** A run of which nothing is known. */
+  /** The empty profile. */
   public static final RunProfile NONE = new RunProfile(JSON.missingNode());
 
   static RunProfile parse(String json) {
@@ -25,22 +25,22 @@ public record RunProfile(JsonNode root) {
     }
   }
 
-  /** Rows that table scans looked at. */
+  /** Returns the number of rows that table scans examined. */
   public long rowsScanned() {
     return root.path("query").path("total_rows_scanned").asLong();
   }
 
-  /** Bytes that were read from files. */
+  /** Returns the number of bytes read from files. */
   public long bytesRead() {
     return root.path("io").path("total_bytes_read").asLong();
   }
 
-  /** CPU of all threads. */
+  /** Returns the CPU time summed over all threads. */
   public long cpuMicros() {
     return (long) (root.path("query").path("cpu_time").asDouble() * MICROS_PER_SECOND);
   }
 
-  /** The topmost operator, or a missing node. */
+  /** Returns the root operator, or a missing node. */
   public JsonNode plan() {
     return root.path("operator").path(0);
   }

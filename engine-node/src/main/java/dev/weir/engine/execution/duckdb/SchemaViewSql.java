@@ -14,20 +14,25 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the SQL that makes the views of {@code information_schema} and {@code pg_catalog}: the SQL
- * engine's own definitions, which read its lists of tables, columns and so on, over lists of what a
- * caller may see. Thread-safe.
+ * Generates the SQL that creates the {@code information_schema} and {@code pg_catalog} views. It
+ * reuses DuckDB's own view definitions, replacing their system tables ({@code duckdb_tables},
+ * {@code duckdb_columns} and so on) with lists of the objects visible to the caller. Thread-safe.
  */
 final class SchemaViewSql {
   private static final String RESOURCE = "schema.sql";
 
-  /** No namespace is called so: the first part would be the catalog's name. */
+  /**
+   * Cannot collide with a user namespace, because a leading "weir" is taken as the catalog name.
+   */
   private static final String LISTS = ViewSetSql.DATABASE + ".\"weir.lists\"";
 
-  /** A list of the engine, which its definitions name with and without parentheses. */
+  /** Matches a DuckDB system table, which the definitions reference with or without parentheses. */
   private static final Pattern ENGINE_LIST = Pattern.compile("\\b(duckdb_[a-z]+)\\b(\\(\\))?");
 
-  /** But those about the engine's process, which is nobody's business. */
+  /**
+   * Selects DuckDB's view definitions, except those that would expose the state of the DuckDB
+   * process.
+   */
   private static final String DEFINITIONS =
       "SELECT schema_name, view_name, sql FROM duckdb_views() WHERE internal"
           + " AND schema_name IN ('information_schema', 'pg_catalog')"
@@ -42,16 +47,17 @@ final class SchemaViewSql {
   }
 
   /**
-   * How the session calls the view of that name. The engine keeps the two namespaces for itself.
+   * Returns the view's name within a session. The schemas are prefixed because DuckDB reserves the
+   * original names.
    */
   static String nameOf(RelationName view) {
     return SqlText.name("weir." + view.namespace()) + "." + SqlText.name(view.name());
   }
 
   /**
-   * All of it, with {@link ViewSetSql#DATABASE} for the database.
+   * Returns the complete SQL, with {@link ViewSetSql#DATABASE} as a placeholder for the database.
    *
-   * @param rows of what the caller may see, as JSON
+   * @param rows the objects visible to the caller, as JSON
    */
   String write(String rows) {
     return lists.replace("{lists}", LISTS).replace("{rows}", SqlText.string(rows)) + views();

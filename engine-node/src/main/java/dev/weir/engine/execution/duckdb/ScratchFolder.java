@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Folders whose content no start expects to find. */
+/** Prepares scratch directories, whose contents are discarded at startup. */
 public final class ScratchFolder {
   private ScratchFolder() {}
 
   /**
-   * Makes the folder, or deletes everything in it.
+   * Creates the directory, or empties it if it exists.
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
@@ -25,12 +25,12 @@ public final class ScratchFolder {
     }
   }
 
-  /** The failure for a folder that cannot be written. */
+  /** Creates the error for a directory that is not writable. */
   public static WeirException unusable(Path folder, IOException cause) {
     return new WeirException(
         ErrorCode.DATA_FOLDER_UNUSABLE,
-        "cannot write " + folder,
-        "Check its rights and the space on its disk.",
+        "cannot write to the directory " + folder,
+        "Check the directory's permissions and the free space on its disk.",
         cause);
   }
 

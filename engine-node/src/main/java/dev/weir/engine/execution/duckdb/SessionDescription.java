@@ -14,23 +14,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the statement of a session would answer, without running it. */
+/** Describes the result columns and parameters of a session's statement without running it. */
 public final class SessionDescription {
-  /** What every query does. */
+  /** The statement kind of every query. */
   public static final String KIND = "SELECT";
 
   private SessionDescription() {}
 
-  /** As {@link #describe(DuckSession, List)}, for values of the types that are expected. */
+  /** Like {@link #describe(DuckSession, List)}, assuming parameter values of the inferred types. */
   public static StatementDescription describe(DuckSession session) {
     return describe(session, List.of());
   }
 
   /**
-   * @param parameters values that decide of what types the columns are; empty: values of the types
-   *     that the description says
-   * @throws dev.weir.contracts.error.WeirException the statement's failure, as far as binding it
-   *     tells
+   * Describes the statement.
+   *
+   * @param parameters values that determine the column types; if empty, values of the inferred
+   *     parameter types are assumed
+   * @throws dev.weir.contracts.error.WeirException if the statement fails to bind
    */
   public static StatementDescription describe(
       DuckSession session, List<@Nullable Object> parameters) {
@@ -71,7 +72,10 @@ public final class SessionDescription {
     }
   }
 
-  /** A column without a name of its own is called by its text, so that has to be as it was. */
+  /**
+   * Restores the original column names. An unaliased column is named after its expression, which
+   * the added casts changed.
+   */
   private static List<ResultColumn> named(List<ResultColumn> columns, List<ResultColumn> names) {
     List<ResultColumn> named = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
@@ -80,7 +84,10 @@ public final class SessionDescription {
     return named;
   }
 
-  /** The engine leaves the columns open when they depend on a parameter of unknown type. */
+  /**
+   * Returns whether DuckDB left the result columns unresolved, as it does when they depend on a
+   * parameter of unknown type.
+   */
   private static boolean isOpen(ResultSetMetaData meta) throws SQLException {
     String type = meta.getColumnTypeName(1);
     return meta.getColumnCount() == 1 && (type.equals("INVALID") || type.equals("UNKNOWN"));

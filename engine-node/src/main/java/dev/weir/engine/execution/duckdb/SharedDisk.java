@@ -5,22 +5,25 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * The disk of a cache, which others write to as well: the cache leaves some of it free, shrinks
- * when they fill it, and grows again. Kubernetes evicts pods of a machine with less than 15 % of
- * its disk free (imagefs.available in its page "Node-pressure Eviction").
+ * A disk that a cache shares with other writers. The cache leaves part of the disk free, shrinks
+ * when others fill it, and grows again later. Kubernetes evicts pods from a node with less than 15%
+ * of its disk free (imagefs.available in its documentation, "Node-pressure Eviction").
  *
- * @param bytesFree of the disk, now
- * @param bytesLeft free by the cache; 0: it takes what there is
+ * @param bytesFree supplies the disk's current free space
+ * @param bytesLeft space that the cache must leave free; 0 for none
  */
 public record SharedDisk(LongSupplier bytesFree, long bytesLeft) {
-  /** This part of its limit a cache has on a full disk, too; queries could not run without. */
+  /**
+   * Even on a full disk a cache may use its maximum divided by this number, because queries cannot
+   * run without it.
+   */
   private static final int LEAST_PART = 20;
 
   /**
-   * The disk that a folder is on.
+   * Returns the disk that holds a directory.
    *
-   * @param folder which is there
-   * @param freeShare of the disk that the cache leaves free
+   * @param folder an existing directory
+   * @param freeShare fraction of the disk that the cache must leave free
    */
   public static SharedDisk of(Path folder, double freeShare) {
     File disk = folder.toFile();
@@ -28,10 +31,10 @@ public record SharedDisk(LongSupplier bytesFree, long bytesLeft) {
   }
 
   /**
-   * How many bytes a cache may have now. Asks the disk.
+   * Returns the cache's current size limit. Queries the file system.
    *
-   * @param bytes that it has
-   * @param bytesMax that it may have on an empty disk
+   * @param bytes the cache's current size
+   * @param bytesMax the cache's size limit on an empty disk
    */
   public long limit(long bytes, long bytesMax) {
     return bytesLeft == 0

@@ -35,11 +35,11 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * Writes the SQL that makes the views of one statement: a schema for each namespace and a view for
- * each relation, with the columns, rows and files that the caller may see.
+ * Generates the SQL that creates the views of one statement: a schema per namespace and a view per
+ * relation, restricted to the columns, rows and files that the caller may read.
  */
 final class ViewSetSql {
-  /** Stands for the database of the views until its name is known. */
+  /** Placeholder for the name of the views' database, which is chosen later. */
   static final String DATABASE = "\u0001";
 
   private final StatementPlan plan;
@@ -73,7 +73,7 @@ final class ViewSetSql {
     this.held = held;
   }
 
-  /** All of it, with {@link #DATABASE} for the database. */
+  /** Returns the complete SQL, with {@link #DATABASE} as a placeholder for the database. */
   String write() {
     String schemaRows = resolution.schemaRows();
     if (schemaRows != null) {
@@ -95,14 +95,15 @@ final class ViewSetSql {
         sql.append(";\n");
       }
     }
-    // In one order, whatever that of the statement's tree: equal views are made once.
+    // Sort, so that the same views always produce the same SQL and can be shared between
+    // statements.
     resolution.relations().keySet().stream()
         .sorted(Comparator.comparing(RelationKey::toString))
         .forEach(this::writeView);
     return sql.toString();
   }
 
-  /** A view after those that it reads, because the engine looks into them when it makes it. */
+  /** Writes a view after its dependencies, because DuckDB binds a view when it is created. */
   private void writeView(RelationKey key) {
     ResolvedRelation relation = resolution.relations().get(key);
     if (!written.add(key) || relation instanceof ResolvedSchemaView) {
@@ -125,7 +126,8 @@ final class ViewSetSql {
             yield viewBody(view);
           }
           case ResolvedSchemaView view ->
-              throw new IllegalStateException(view.name() + " is made with all others");
+              throw new IllegalStateException(
+                  view.name() + " is a system view and cannot be created individually");
         };
     sql.append("CREATE VIEW ").append(DATABASE).append('.').append(nameOf(key, relation.name()));
     sql.append(" AS ").append(filtered(key, body)).append(";\n");
@@ -148,7 +150,7 @@ final class ViewSetSql {
     List<String> columns = new ArrayList<>();
     for (NestedField field : table.schema().columns()) {
       if (hot != null && !hot.columns().contains(field.fieldId())) {
-        continue; // the statement does not look at it
+        continue; // the statement does not read this column
       }
       String mask = masks.get(field.name());
       String name = SqlText.name(field.name());
@@ -158,7 +160,7 @@ final class ViewSetSql {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "table " + table.name() + " has no columns",
-          "Add one with ALTER TABLE.");
+          "Add a column with ALTER TABLE.");
     }
     return "SELECT "
         + String.join(", ", columns)
@@ -169,7 +171,10 @@ final class ViewSetSql {
         + policies.rowFilter(table.name(), table.policy());
   }
 
-  /** Without rows where only the columns matter. */
+  /**
+   * Returns the view body for an external table. It has no rows if none were fetched, as when
+   * describing a statement.
+   */
   private String outsideBody(RelationKey key, ResolvedOutsideTable table) {
     HotScan fetched = plan.hot().get(key);
     Map<String, String> masks = policies.masks(table.name(), table.policy());
@@ -225,7 +230,10 @@ final class ViewSetSql {
         + policies.rowFilter(view.name(), view.policy());
   }
 
-  /** The query of a view, with names that are found whatever the default schema is. */
+  /**
+   * Returns a view's query with fully qualified names, so that it is independent of the search
+   * path.
+   */
   private String textOf(ResolvedView view) {
     ParsedStatement statement = view.definition().statement();
     List<EditedText.Edit> edits = new ArrayList<>();
@@ -244,7 +252,9 @@ final class ViewSetSql {
     return EditedText.of(statement.text().text(), edits).text();
   }
 
-  /** A query's text with the names replaced that the engine would not find by itself. */
+  /**
+   * Returns the query text with the table names rewritten that DuckDB could not otherwise resolve.
+   */
   EditedText pinned(ParsedStatement statement, String namespace) {
     List<EditedText.Edit> edits = new ArrayList<>(PivotValues.places(statement.text().text()));
     for (TableReference reference : statement.tables().values()) {
@@ -265,7 +275,8 @@ final class ViewSetSql {
   }
 
   /**
-   * Two states of one table in a statement are two views; the pinned one has the pin in its name.
+   * Returns the session's name for a relation. Two snapshots of one table become two views; an
+   * explicitly pinned snapshot has the pin in its name.
    */
   private String nameOf(RelationKey key, RelationName name) {
     if (resolution.relations().get(key) instanceof ResolvedSchemaView) {
@@ -277,13 +288,16 @@ final class ViewSetSql {
         + SqlText.name(general ? name.name() : name.name() + "@" + key.pin());
   }
 
-  /** The engine ignores case, so relations whose names differ only in case need a schema each. */
+  /**
+   * Returns the schema for a relation. DuckDB ignores case, so relations whose names differ only in
+   * case need separate schemas.
+   */
   private String schemaOf(RelationKey key) {
     int variant = resolution.caseVariants(key.name()).indexOf(key.name());
     return key.name().namespace() + (variant == 0 ? "" : "@" + variant);
   }
 
-  /** Which filters of a request are about which relation. */
+  /** Groups the filters of a request by the relation that they apply to. */
   static Map<RelationKey, List<TableFilter>> filtersOf(
       List<TableFilter> filters, Resolution resolution, String defaultNamespace) {
     Map<RelationKey, List<TableFilter>> byRelation = new LinkedHashMap<>();
@@ -296,8 +310,8 @@ final class ViewSetSql {
           if (entry.getValue() instanceof ResolvedSchemaView) {
             throw new WeirException(
                 ErrorCode.STATEMENT_NOT_SUPPORTED,
-                "a filter of the request cannot be about " + name,
-                "Write it into the statement: WHERE ….");
+                "request filters cannot be applied to the system view " + name,
+                "Put the condition in the statement's WHERE clause.");
           }
           FilterSql.requireColumn(filter, entry.getValue());
           byRelation.computeIfAbsent(entry.getKey(), key -> new ArrayList<>()).add(filter);

@@ -17,17 +17,17 @@ import java.util.Map;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Databases in memory that hold nothing but the views of one statement, with connections that look
- * at them. One is made once for every different set of views, is shared by statements that need the
- * same, and goes when it is unused and newer ones need its place. Thread-safe.
+ * An LRU cache of in-memory DuckDB databases, each holding only the views of one statement, with
+ * connections whose search path points to it. Statements that need identical views share a
+ * database. Unused databases are detached when the cache is full. Thread-safe.
  */
 final class ViewSets {
-  /** What names of such databases start with. */
+  /** Prefix of the names of view databases. */
   static final String PREFIX = "weir_views_";
 
   private static final String NOWHERE = "memory.main";
 
-  /** Connections that stay with their database, ready for the next statement. */
+  /** Idle connections retained per database, ready for the next statement. */
   private static final int IDLE_CONNECTIONS_MAX = 4;
 
   private static final class Entry {
@@ -38,9 +38,9 @@ final class ViewSets {
   }
 
   /**
-   * A connection that finds the views by their plain names.
+   * A connection that resolves the views without a database qualifier.
    *
-   * @param database where they are
+   * @param database the database that holds the views
    */
   record Lease(String database, DuckDBConnection connection) {}
 
@@ -49,7 +49,9 @@ final class ViewSets {
   private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * @param idleMax databases that are kept though nobody uses them
+   * Creates the cache.
+   *
+   * @param idleMax number of databases above which unused databases are detached
    */
   ViewSets(DuckEngine engine, int idleMax) {
     this.engine = engine;
@@ -57,12 +59,13 @@ final class ViewSets {
   }
 
   /**
-   * A connection to the database with the views of {@code template}, which is made when there is
-   * none. To be released.
+   * Leases a connection to the database with the views of {@code template}, creating the database
+   * if necessary. The caller must release the lease.
    *
-   * @param template SQL in which {@link ViewSetSql#DATABASE} stands for the database
-   * @param namespace whose views are found without it
-   * @param once whether no other statement will need them, so that they go when this one has ended
+   * @param template SQL with {@link ViewSetSql#DATABASE} as a placeholder for the database
+   * @param namespace the namespace for unqualified names
+   * @param once whether the views are specific to this statement, so that the database is detached
+   *     on release
    */
   Lease acquire(String template, String namespace, boolean once) throws SQLException {
     String name = PREFIX + hash(template + '\n' + namespace);
@@ -102,9 +105,9 @@ final class ViewSets {
   }
 
   /**
-   * Gives a connection back, and detaches the databases that are too many.
+   * Releases a lease and detaches surplus databases.
    *
-   * @param usable false: the connection is closed
+   * @param usable false to close the connection
    */
   void release(Lease lease, boolean usable) throws SQLException {
     boolean stays = false;
@@ -163,7 +166,7 @@ final class ViewSets {
         engine.wake(connection);
         giveBack(connection, true);
       }
-      // Inside the lock, so that nobody makes a database of a name that is being detached.
+      // Detach under the lock, so that no thread recreates a database while it is being detached.
       if (!surplus.isEmpty()) {
         detach(surplus);
       }
@@ -210,7 +213,7 @@ final class ViewSets {
           MessageDigest.getInstance("SHA-256").digest(template.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest, 0, 12);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 }

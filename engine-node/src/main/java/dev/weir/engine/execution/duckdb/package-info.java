@@ -1,4 +1,7 @@
-/** The SQL engine: one DuckDB, its connections, and the views that a statement sees. */
+/**
+ * The embedded DuckDB instance, its connections, and the views through which a statement reads
+ * tables.
+ */
 @NullMarked
 package dev.weir.engine.execution.duckdb;
 

@@ -15,13 +15,13 @@ import org.apache.iceberg.expressions.InclusiveMetricsEvaluator;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * Counts the bytes of column chunks that a run read: of the row groups that it looked at, those of
- * the columns that it used. The SQL engine's own count has footers in it, and what lies between two
- * chunks that it reads at once; the footers' count has chunks that the engine found out not to need
- * on the way. So the smaller one is the truth. Thread-safe.
+ * Estimates the column chunk bytes that a query read: the used columns of the scanned row groups.
+ * DuckDB's own count includes footers and the gaps between coalesced reads, while the count derived
+ * from footers includes chunks that DuckDB skipped at run time. Both overestimate, so the smaller
+ * is reported. Thread-safe.
  */
 public final class BytesRead {
-  /** Beyond so many row groups a scan that was pruned is not worth judging each. */
+  /** Above this many row groups, evaluating the predicate against each is not worth the cost. */
   private static final int JUDGED_MAX = 2_000;
 
   private final Footers footers;
@@ -32,12 +32,12 @@ public final class BytesRead {
     this.places = places;
   }
 
-  /** The tables of a statement, by name. */
+  /** Returns the tables of a statement, ordered by name. */
   List<TableRead> tables(StatementPlan plan) {
     return TableRead.all(plan, places);
   }
 
-  /** Bytes of all scans of a run. */
+  /** Returns the bytes read by all scans of an execution. */
   public long of(RunProfile profile, StatementPlan plan) {
     if (profile.bytesRead() == 0) {
       return 0;
@@ -60,7 +60,10 @@ public final class BytesRead {
     return Math.min(bytes, profile.bytesRead());
   }
 
-  /** Bytes of one scan that was run, or -1 when the footers are not known; none of a hot table. */
+  /**
+   * Returns the bytes read by one executed scan: 0 for a hot tier table, -1 if the footers are
+   * unavailable.
+   */
   long of(PlanNode scan, TableRead read) {
     if (read.hot() != null) {
       return 0;
@@ -82,7 +85,8 @@ public final class BytesRead {
     if (candidates.size() < scanned) {
       candidates = all;
     }
-    // Which of them were left out at run time (LIMIT, top rows, joins) nobody tells.
+    // DuckDB does not report which row groups it skipped at run time (LIMIT, top-N, joins), so
+    // prorate.
     double share = (double) scanned / candidates.size();
     return Math.round(sum(candidates, columns, read) * share);
   }

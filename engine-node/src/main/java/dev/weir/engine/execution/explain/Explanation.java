@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The lines of EXPLAIN: operators from the SQL engine's own plan, files and bytes from Weir's.
- * Pure.
+ * Formats EXPLAIN output, with operators from DuckDB's plan and files and bytes from Weir's plan.
+ * Stateless.
  */
 public final class Explanation {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -24,11 +24,11 @@ public final class Explanation {
   private Explanation() {}
 
   /**
-   * EXPLAIN.
+   * Returns the lines of EXPLAIN.
    *
-   * @param planJson the engine's EXPLAIN (FORMAT JSON)
-   * @param bytesRead knows the tables
-   * @param columns of the statement's result
+   * @param planJson the output of DuckDB's EXPLAIN (FORMAT JSON)
+   * @param bytesRead provides the statement's tables
+   * @param columns the statement's result columns
    */
   public static List<String> plan(
       String planJson,
@@ -44,7 +44,7 @@ public final class Explanation {
     return lines;
   }
 
-  /** EXPLAIN ANALYZE. */
+  /** Returns the lines of EXPLAIN ANALYZE. */
   public static List<String> analysis(
       RunProfile profile,
       StatementPlan plan,
@@ -72,7 +72,7 @@ public final class Explanation {
     return lines;
   }
 
-  /** EXPLAIN PIPELINE. */
+  /** Returns the lines of EXPLAIN PIPELINE. */
   public static List<String> pipeline(String planJson, int threads) {
     return new PipelineText(threads).write(shape(planJson));
   }
@@ -82,7 +82,8 @@ public final class Explanation {
       JsonNode tree = JSON.readTree(planJson);
       return PlanShape.of(PlanNode.of(tree.isArray() ? tree.path(0) : tree));
     } catch (JsonProcessingException e) {
-      throw new WeirException(ErrorCode.INTERNAL, "the SQL engine's plan cannot be read", null, e);
+      throw new WeirException(
+          ErrorCode.INTERNAL, "cannot parse the SQL engine's query plan", null, e);
     }
   }
 
@@ -96,7 +97,7 @@ public final class Explanation {
               if (scan.outsideSql() != null) {
                 read.add(
                     plan.resolution().relations().get(key).name()
-                        + ": asks its database "
+                        + ": remote query "
                         + scan.outsideSql());
               }
             });

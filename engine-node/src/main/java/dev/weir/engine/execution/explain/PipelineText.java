@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the processors that a plan becomes: each operator as many times as there are threads, but
- * for the limit, which all others are merged into. Pure.
+ * Formats a plan as a pipeline of processors. Each operator has one processor per thread, except
+ * limits and sorts, which merge their inputs into a single processor. Used once.
  */
 final class PipelineText {
   private final int threads;

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An operator of the SQL engine's plan.
+ * An operator of DuckDB's query plan.
  *
- * @param name as the engine calls it, {@code HASH_JOIN}
- * @param info what the engine says about it
- * @param rows that it made, or -1 when it did not run
- * @param seconds that it took of all threads, or -1
- * @param rowGroups that a scan looked at, or -1
- * @param children it reads from
+ * @param name DuckDB's operator name, such as {@code HASH_JOIN}
+ * @param info DuckDB's {@code extra_info} for the operator
+ * @param rows rows produced, or -1 if the plan was not run
+ * @param seconds time summed over all threads, or -1
+ * @param rowGroups row groups that a scan examined, or -1
+ * @param children the operator's inputs
  */
 record PlanNode(
     String name,
@@ -23,7 +23,7 @@ record PlanNode(
     long rowGroups,
     List<PlanNode> children) {
 
-  /** Reads a plan of EXPLAIN (FORMAT JSON), or of a profile. */
+  /** Parses a plan from EXPLAIN (FORMAT JSON) or from a profile. */
   static PlanNode of(JsonNode node) {
     List<PlanNode> children = new ArrayList<>();
     node.path("children").forEach(child -> children.add(of(child)));
@@ -41,7 +41,7 @@ record PlanNode(
         children);
   }
 
-  /** A field that is one text or a list of them. */
+  /** Returns the values of an info field, which may be a single string or a list of strings. */
   List<String> texts(String field) {
     JsonNode value = info.path(field);
     if (value.isArray()) {

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Brings the engine's physical plan into the shape in which people read plans: a limit above the
- * projections that it was pushed through, and no operator that only renames or collects. The
- * meaning stays the same. Pure.
+ * Simplifies DuckDB's physical plan for display without changing its meaning: moves limits above
+ * the projections that they were pushed through, and removes operators that only rename columns or
+ * collect results. Stateless.
  */
 final class PlanShape {
   private static final Pattern PLAIN_COLUMN = Pattern.compile("#?[\\p{L}\\p{N}_.\" ]+");
@@ -39,7 +39,7 @@ final class PlanShape {
     return node;
   }
 
-  /** Whether a projection only hands columns on. */
+  /** Returns whether a projection only passes columns through. */
   static boolean isPlain(PlanNode projection) {
     return projection.texts("Projections").stream().allMatch(PlanShape::isPlain);
   }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a plan as indented lines. Used once. */
+/** Formats a plan as indented lines. Each instance formats one plan. */
 final class PlanText {
   private static final int NUMBER_BYTES = 8;
   private static final double MILLIS_PER_SECOND = 1e3;
@@ -24,10 +24,13 @@ final class PlanText {
   private boolean top = true;
 
   /**
-   * @param tables what the statement reads
-   * @param bytesRead counts what was read, null when it did not run
-   * @param columns of its result
-   * @param numbers whether {@code range} is Weir's {@code numbers}, and its column {@code number}
+   * Creates the formatter.
+   *
+   * @param tables the tables that the statement reads
+   * @param bytesRead estimates the bytes read; null if the plan was not run
+   * @param columns the statement's result columns
+   * @param numbers whether to print {@code range} as Weir's {@code numbers}, with the column {@code
+   *     number}
    * @param rowCountsHidden whether a row filter applies
    */
   PlanText(
@@ -62,7 +65,10 @@ final class PlanText {
     }
   }
 
-  /** What computes stands below what hands on. */
+  /**
+   * Writes a projection, with an Expression line below it if it computes values. Returns the depth
+   * of its children.
+   */
   private int writeProjection(PlanNode node, int depth) {
     List<String> expressions = node.texts("Projections").stream().map(this::named).toList();
     String typed = typed(expressions);
@@ -142,7 +148,7 @@ final class PlanText {
     return Scans.isDeletes(node) ? "ReadDeletedRows" : camel(node.name());
   }
 
-  /** What a scan has read when it ran, and what it may have to read when it did not. */
+  /** Returns the bytes that an executed scan read, or an upper bound if the scan was not run. */
   private long bytes(PlanNode scan, TableRead read, List<NestedField> used) {
     long counted = bytesRead == null ? -1 : bytesRead.of(scan, read);
     return counted < 0 ? read.bytes(used) : counted;
@@ -175,7 +181,10 @@ final class PlanText {
     return value.isEmpty() ? "" : prefix + value + end;
   }
 
-  /** {@code numbers} is a macro over {@code range}; people know its column as {@code number}. */
+  /**
+   * Renames {@code range} to {@code number}, because {@code numbers} is a macro over {@code range}
+   * and users know its column by that name.
+   */
   private String named(String text) {
     return numbers
         ? text.replace("CAST(range AS UBIGINT)", "number").replaceAll("\\brange\\b", "number")

@@ -15,7 +15,10 @@ import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Tells of the scans of a plan which tables and columns they read. Used for one plan. */
+/**
+ * Matches the scan operators of a plan to the tables and columns that they read. Each instance
+ * handles one plan.
+ */
 final class Scans {
 
   private final List<TableRead> tables;
@@ -26,22 +29,25 @@ final class Scans {
     this.unseen = new ArrayList<>(tables);
   }
 
-  /** Whether a leaf of a plan reads a table: Parquet files, or what is kept hot of it. */
+  /** Returns whether a plan leaf reads a table, from Parquet files or from the hot tier. */
   static boolean isTable(PlanNode node) {
     return (node.name().equals("READ_PARQUET") && !isDeletes(node)) || isHot(node);
   }
 
-  /** Whether a leaf of a plan reads which rows of a table are deleted. */
+  /** Returns whether a plan leaf reads a table's deleted row numbers. */
   static boolean isDeletes(PlanNode node) {
     return node.texts("Projections").contains(DeletedRows.ROW);
   }
 
-  /** Whether a leaf of a plan reads what is kept hot of a table. */
+  /** Returns whether a plan leaf reads a hot tier table. */
   static boolean isHot(PlanNode node) {
     return node.texts("Table").stream().anyMatch(HotDatabase::isRelation);
   }
 
-  /** The table that a scan reads, or null. Asked once for each scan. */
+  /**
+   * Returns the table that a scan reads, or null if none matches. Must be called only once per
+   * scan.
+   */
   @Nullable TableRead claim(PlanNode scan) {
     if (isHot(scan)) {
       String relation = scan.texts("Table").getFirst();
@@ -50,7 +56,7 @@ final class Scans {
           .findFirst()
           .orElse(null);
     }
-    // A plan that has run names its files.
+    // An executed plan lists its file names.
     String files = String.join(", ", scan.texts("Filename(s)"));
     if (!files.isEmpty()) {
       return tables.stream().filter(read -> read.hasFile(files)).findFirst().orElse(null);
@@ -67,7 +73,10 @@ final class Scans {
     return null;
   }
 
-  /** Columns that a scan reads, those it hands on and those it filters by; none inside another. */
+  /**
+   * Returns the columns that a scan projects or filters on, omitting fields nested in another
+   * returned column.
+   */
   static List<NestedField> columns(PlanNode scan, TableRead read) {
     Set<NestedField> used = new LinkedHashSet<>();
     for (String column : scan.texts("Projections")) {
@@ -90,7 +99,10 @@ final class Scans {
     return used.stream().filter(field -> used.stream().noneMatch(read.around(field))).toList();
   }
 
-  /** Whether a filter names a column; {@code s.x} names x in s, and not s. */
+  /**
+   * Returns whether a filter references a column. {@code s.x} references the field x of s, not s
+   * itself.
+   */
   private static boolean isNamed(String filter, String column) {
     return Pattern.compile(
             "(?<![\\p{L}\\p{N}_.])" + Pattern.quote(column) + "(?![\\p{L}\\p{N}_]|\\.[\\p{L}_])",

@@ -21,17 +21,17 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table as a plan reads it.
+ * A table as read by a plan.
  *
- * @param table pinned
- * @param planned its files
- * @param hot what is read instead of them; null: they are read
- * @param places where they are
+ * @param table the table, pinned to a snapshot
+ * @param planned the files selected for reading
+ * @param hot the hot tier scan that replaces the files; null if the files are read
+ * @param places locates the files on local disk
  */
 record TableRead(
     ResolvedTable table, PlannedTable planned, @Nullable HotScan hot, FilePlaces places) {
 
-  /** All tables of a statement, by name. */
+  /** Returns all tables of a statement, ordered by name. */
   static List<TableRead> all(StatementPlan plan, FilePlaces places) {
     List<TableRead> tables = new ArrayList<>();
     plan.resolution()
@@ -47,17 +47,20 @@ record TableRead(
     return tables;
   }
 
-  /** Whether the first of those paths is a file of the table. */
+  /** Returns whether the first of the paths is a file of this table. */
   boolean hasFile(String paths) {
     return planned.files().stream().anyMatch(file -> places.begins(paths, file.location()));
   }
 
-  /** The column of that name, or the field inside a column that {@code a.b} names, or null. */
+  /**
+   * Returns the column with the given name, or the nested field for a name such as {@code a.b};
+   * null if there is none.
+   */
   @Nullable NestedField find(String column) {
     return table.schema().caseInsensitiveFindField(column);
   }
 
-  /** Whether a field is one that {@code inner} is inside of. */
+  /** Returns a predicate that tests whether a field encloses {@code inner}. */
   Predicate<NestedField> around(NestedField inner) {
     Map<Integer, Integer> parents = TypeUtil.indexParents(table.schema().asStruct());
     return outer -> {
@@ -69,7 +72,10 @@ record TableRead(
     };
   }
 
-  /** Under which ids a file has those columns; one that lacks ids inside of a column has its id. */
+  /**
+   * Returns the field IDs under which a file stores the columns. A nested field without an ID in
+   * the file maps to its nearest ancestor that has one.
+   */
   Set<Integer> stored(Set<Integer> inFile, List<NestedField> columns) {
     Map<Integer, Integer> parents = TypeUtil.indexParents(table.schema().asStruct());
     Set<Integer> ids = new HashSet<>();
@@ -85,7 +91,7 @@ record TableRead(
     return ids;
   }
 
-  /** Columns with the names of their types. */
+  /** Returns the type name of each column, by column name. */
   Map<String, String> types(List<NestedField> columns) {
     Map<String, String> types = new LinkedHashMap<>();
     for (NestedField field : columns) {
@@ -96,12 +102,14 @@ record TableRead(
     return types;
   }
 
-  /** Rows of the files that are read. */
+  /** Returns the number of rows in the selected files. */
   long rows() {
     return planned.files().stream().mapToLong(DataFile::recordCount).sum();
   }
 
-  /** Compressed bytes of those columns in the files that are read, as the manifests say. */
+  /**
+   * Returns the compressed size of the columns in the selected files, according to the manifests.
+   */
   long bytes(List<NestedField> columns) {
     Set<Integer> leaves = new HashSet<>();
     columns.forEach(
@@ -120,7 +128,7 @@ record TableRead(
     return bytes;
   }
 
-  /** One line for the list of tables. */
+  /** Returns this table's line in the "Tables:" section of EXPLAIN. */
   String line(boolean rowCountsHidden) {
     return table.name()
         + ": snapshot="

@@ -1,6 +1,6 @@
 package dev.weir.engine.execution.explain;
 
-/** SQL types as plans name them: by kind and width. Pure. */
+/** Maps SQL types to the names used in EXPLAIN output, such as {@code Int32}. Stateless. */
 final class TypeNames {
   private TypeNames() {}
 

@@ -1,4 +1,4 @@
-/** EXPLAIN in its three forms. */
+/** Output of EXPLAIN, EXPLAIN ANALYZE and EXPLAIN PIPELINE. */
 @NullMarked
 package dev.weir.engine.execution.explain;
 

@@ -6,9 +6,9 @@ import dev.weir.contracts.query.Caller;
 import java.time.Duration;
 
 /**
- * Who had a statement described and did not fetch its result here: because only its columns were
- * wanted, or because a load balancer sent the fetch to another server. For a while nothing is run
- * ahead for them. Bounded. Thread-safe.
+ * Remembers callers that requested a statement's FlightInfo but never fetched the result from this
+ * server, because they only wanted the schema or because a load balancer routed the fetch
+ * elsewhere. Eager execution is disabled for these callers for a minute. Bounded. Thread-safe.
  */
 final class AbsentClients {
   private static final Duration REMEMBERED = Duration.ofMinutes(1);

@@ -16,7 +16,10 @@ import org.apache.arrow.vector.complex.impl.UnionListWriter;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The few rows of a metadata answer: String, Integer, Boolean, byte[], list of String, or null. */
+/**
+ * The small result of a metadata call. Values are String, Integer, Boolean, byte[], a list of
+ * String, or null.
+ */
 final class AnswerRows {
   private final Schema schema;
   private final List<@Nullable Object[]> rows = new ArrayList<>();
@@ -25,15 +28,15 @@ final class AnswerRows {
     this.schema = schema;
   }
 
-  /** Adds a row; values in the order of the schema. */
+  /** Adds a row, with the values in schema order. */
   void add(@Nullable Object... values) {
     if (values.length != schema.getFields().size()) {
-      throw new IllegalArgumentException("A row of another schema");
+      throw new IllegalArgumentException("The number of values does not match the schema");
     }
     rows.add(values);
   }
 
-  /** Sends everything and completes the stream. */
+  /** Sends all rows and completes the stream. */
   void send(ServerStreamListener listener, BufferAllocator allocator) {
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {
       listener.start(root);
@@ -61,7 +64,8 @@ final class AnswerRows {
       case IntVector v -> v.setSafe(row, (Integer) value);
       case BitVector v -> v.setSafe(row, (Boolean) value ? 1 : 0);
       case ListVector v -> list(v, row, (List<?>) value);
-      default -> throw new IllegalArgumentException("No such column: " + vector.getField());
+      default ->
+          throw new IllegalArgumentException("Unsupported column type: " + vector.getField());
     }
   }
 

@@ -12,20 +12,22 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sink of a run that has begun before its client fetches the rows. The first of them wait for
- * the client, for a short time. One thread sends, another may say that the client is here.
+ * The sink of a query that starts before its client fetches the result. The first batch waits
+ * briefly for the client. One thread writes; another may attach the client.
  */
 final class AwaitedSink implements BatchSink, AutoCloseable {
-  /** A client fetches at once: this is some round trips of the slowest network. */
+  /** Clients fetch immediately, so this only needs to cover a few round trips on a slow network. */
   private static final long AWAITED_MILLIS = 2_000;
 
   private final CompletableFuture<StreamSink> client = new CompletableFuture<>();
 
-  /** Known before the client came. Guarded by this. */
+  /** The schema, if it arrived before the client. Guarded by {@code this}. */
   private @Nullable Schema schema;
 
   /**
-   * @param forgotten is run when no client has come in time, on a thread that must not be kept
+   * Creates the sink.
+   *
+   * @param forgotten invoked if no client attaches in time; must not block
    */
   AwaitedSink(Runnable forgotten) {
     var unused =
@@ -39,7 +41,10 @@ final class AwaitedSink implements BatchSink, AutoCloseable {
                 });
   }
 
-  /** A client is here. Answers whether it gets the rows: the first one does that is in time. */
+  /**
+   * Attaches a client. Returns whether it receives the rows, which only the first client within the
+   * timeout does.
+   */
   synchronized boolean sendTo(StreamSink sink) {
     boolean first = client.complete(sink);
     if (first && schema != null) {
@@ -48,9 +53,10 @@ final class AwaitedSink implements BatchSink, AutoCloseable {
     return first;
   }
 
-  /** No client will come. */
+  /** Stops waiting for a client. */
   void abandon() {
-    client.completeExceptionally(new IllegalStateException("there is no client"));
+    client.completeExceptionally(
+        new IllegalStateException("the result was abandoned before a client fetched it"));
   }
 
   @Override
@@ -74,7 +80,7 @@ final class AwaitedSink implements BatchSink, AutoCloseable {
     await().end();
   }
 
-  /** Tells the client what went wrong. Nobody is told when nobody comes. */
+  /** Reports the failure to the client. Does nothing if no client attaches in time. */
   void fail(Throwable failure) {
     StreamSink to;
     try {
@@ -85,7 +91,7 @@ final class AwaitedSink implements BatchSink, AutoCloseable {
     to.fail(failure);
   }
 
-  /** Gives back the buffers. The client must have been told how it ended. */
+  /** Releases the buffers. The client's stream must already be completed or failed. */
   @Override
   public void close() {
     if (client.isDone() && !client.isCompletedExceptionally()) {
@@ -97,19 +103,19 @@ final class AwaitedSink implements BatchSink, AutoCloseable {
     try {
       StreamSink sink = client.get();
       synchronized (this) {
-        // It has been told the schema by now.
+        // Taking the lock ensures that sendTo has finished sending the schema.
         return sink;
       }
     } catch (ExecutionException nobody) {
       throw new WeirException(
           ErrorCode.CANCELLED,
           "No client has fetched the result within " + AWAITED_MILLIS + " ms.",
-          "Fetch the ticket again: the statement is then run anew.",
+          "Fetch the ticket again to rerun the statement.",
           nobody);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(
-          ErrorCode.CANCELLED, "The query was interrupted.", "Run it again.", e);
+          ErrorCode.CANCELLED, "The query was interrupted.", "Run the query again.", e);
     }
   }
 }

@@ -14,12 +14,12 @@ import org.apache.arrow.flight.sql.impl.FlightSql.CommandStatementIngest.TableDe
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandStatementIngest.TableDefinitionOptions.TableNotExistOption;
 
 /**
- * Makes a COPY of a client's wish to put rows into a table. Clients cannot say what the primary key
- * is, so a table that is made for them numbers its rows, in a column that they may leave out ever
- * after. Stateless.
+ * Translates a Flight SQL bulk ingest into a COPY statement. The protocol cannot specify a primary
+ * key, so a table created by an ingest gets a generated row number column, which later ingests may
+ * omit. Stateless.
  */
 final class BulkIngest {
-  /** The key of a table whose maker has named none. */
+  /** Name of the generated key column of a table created without a primary key. */
   static final String ROW_ID = "row_id";
 
   private final RelationCatalog catalog;
@@ -29,10 +29,10 @@ final class BulkIngest {
   }
 
   /**
-   * The COPY for a file with the rows.
+   * Returns the COPY statement that loads a file of the ingested rows.
    *
-   * @param schema of the session; empty: the default
-   * @param columns names of those that are sent
+   * @param schema the session's namespace; empty for the default
+   * @param columns names of the columns that the client sends
    * @throws WeirException ALREADY_EXISTS, TABLE_NOT_FOUND, STATEMENT_NOT_SUPPORTED
    */
   CopyStatement copy(
@@ -40,7 +40,7 @@ final class BulkIngest {
     requireSupported(command);
     TableDefinitionOptions wanted = command.getTableDefinitionOptions();
     String namespace = command.hasSchema() ? command.getSchema() : schema;
-    // As in SQL, the name alone may say both.
+    // As in SQL, the table name may include the namespace.
     boolean qualified = !command.hasSchema() && command.getTable().contains(".");
     String table =
         qualified
@@ -53,14 +53,16 @@ final class BulkIngest {
     if (there.isEmpty()
         && wanted.getIfNotExist() == TableNotExistOption.TABLE_NOT_EXIST_OPTION_FAIL) {
       throw new WeirException(
-          ErrorCode.TABLE_NOT_FOUND, "there is no table " + table, "Use the mode create.");
+          ErrorCode.TABLE_NOT_FOUND,
+          "table " + table + " does not exist",
+          "Use the ingest mode create.");
     }
     TableExistsOption existing = wanted.getIfExists();
     if (there.isPresent() && word(existing).equals("fail")) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "there is a table " + table,
-          "Use the mode append or replace, or choose another name.");
+          "table " + table + " already exists",
+          "Use the ingest mode append or replace, or choose another table name.");
     }
     Map<String, List<String>> options = new HashMap<>();
     List<String> key = there.map(relation -> relation.primaryKey().get()).orElse(List.of());
@@ -80,15 +82,19 @@ final class BulkIngest {
 
   private static void requireSupported(CommandStatementIngest command) {
     if (command.getTemporary()) {
-      throw notSupported("there are no temporary tables", "Make a table and drop it afterwards.");
+      throw notSupported(
+          "temporary tables are not supported",
+          "Ingest into a regular table and drop it afterwards.");
     }
     if (!command.getTransactionId().isEmpty()) {
       throw notSupported(
-          "there are no transactions of several statements", "Every ingest is one commit.");
+          "multi-statement transactions are not supported",
+          "Enable auto-commit: every ingest commits on its own.");
     }
     if (command.hasCatalog() && !command.getCatalog().equals(CatalogCalls.CATALOG)) {
       throw notSupported(
-          "there is no catalog " + command.getCatalog(), "Leave it out, or name weir.");
+          "catalog " + command.getCatalog() + " does not exist",
+          "Omit the catalog, or use the catalog weir.");
     }
   }
 

@@ -16,9 +16,9 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates every call before anything else sees it. The token comes as a bearer token, or as
- * the password of user {@code token}, because many JDBC tools know nothing but user and password;
- * those are answered with the bearer token that they go on with.
+ * Authenticates every Flight call before any other handler sees it. Accepts a bearer token, or the
+ * token as the password of the user {@code token}, because many JDBC tools support only user and
+ * password. In the latter case the response carries a bearer token for subsequent calls.
  */
 final class CallerMiddleware implements FlightServerMiddleware {
   static final Key<CallerMiddleware> KEY = Key.of("weir-caller");
@@ -35,7 +35,7 @@ final class CallerMiddleware implements FlightServerMiddleware {
     this.issuedToken = issuedToken;
   }
 
-  /** Who makes the call. */
+  /** Returns the authenticated caller. */
   static Caller callerOf(CallContext context) {
     return context.getMiddleware(KEY).caller;
   }
@@ -76,7 +76,7 @@ final class CallerMiddleware implements FlightServerMiddleware {
         String token = password(header.substring(BASIC.length()).strip());
         return new CallerMiddleware(authenticator.authenticate(token), token);
       }
-      throw refused("The call carries no token.");
+      throw refused("The request has no access token.");
     }
 
     private static String password(String credentials) {
@@ -88,7 +88,7 @@ final class CallerMiddleware implements FlightServerMiddleware {
         throw refused("The credentials are malformed.");
       }
       if (parts.length != 2 || !parts[0].equals(USER)) {
-        throw refused("There are no users with passwords.");
+        throw refused("Password authentication requires the user name 'token'.");
       }
       return parts[1];
     }

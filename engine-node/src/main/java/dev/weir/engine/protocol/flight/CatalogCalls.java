@@ -30,9 +30,12 @@ import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** Answers of the metadata calls: one catalog, the namespaces as schemas, tables and views. */
+/**
+ * Serves the Flight SQL metadata calls. Exposes a single catalog, with namespaces as schemas that
+ * contain tables and views.
+ */
 final class CatalogCalls {
-  /** The one catalog, as the SQL engine calls it in full names. */
+  /** Name of the only catalog, as used in fully qualified names. */
   static final String CATALOG = "weir";
 
   private final RelationCatalog catalog;
@@ -41,7 +44,7 @@ final class CatalogCalls {
     this.catalog = catalog;
   }
 
-  /** The ticket of a metadata call is the call itself. */
+  /** Returns the FlightInfo of a metadata call, whose ticket is the serialized command itself. */
   static FlightInfo info(Message command, FlightDescriptor descriptor, Schema schema) {
     Ticket ticket = new Ticket(Any.pack(command).toByteArray());
     return new FlightInfo(schema, descriptor, List.of(new FlightEndpoint(ticket)), -1, -1);
@@ -127,7 +130,10 @@ final class CatalogCalls {
         .toList();
   }
 
-  /** An empty name asks for what is in no catalog, of which there is nothing. */
+  /**
+   * Returns whether the catalog filter matches. An empty name selects objects without a catalog,
+   * and there are none.
+   */
   private static boolean isOurs(boolean asked, String name) {
     return !asked || name.equals(CATALOG);
   }

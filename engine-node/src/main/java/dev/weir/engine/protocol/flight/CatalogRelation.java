@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A table or view as clients list it.
+ * A table or view as listed to Flight SQL clients.
  *
- * @param namespace levels joined by dots
- * @param name of the relation in it
+ * @param namespace namespace levels joined by dots
+ * @param name the relation's name within the namespace
  * @param type {@code TABLE} or {@code VIEW}
- * @param columns loads them
- * @param primaryKey loads the names of its columns, in order; none for a view
+ * @param columns loads the relation's columns
+ * @param primaryKey loads the primary key column names, in order; empty for a view
  */
 public record CatalogRelation(
     String namespace,
@@ -19,9 +19,9 @@ public record CatalogRelation(
     String type,
     Supplier<List<ResultColumn>> columns,
     Supplier<List<String>> primaryKey) {
-  /** A table. */
+  /** The {@code type} of a table. */
   public static final String TABLE = "TABLE";
 
-  /** A view. */
+  /** The {@code type} of a view. */
   public static final String VIEW = "VIEW";
 }

@@ -8,11 +8,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client says for all of its statements.
+ * The settings that apply to all statements of a Flight SQL client.
  *
- * @param namespace where unqualified names are looked up; empty: the default
- * @param timeoutMillis that a statement may take; 0: as long as the server allows
- * @param cluster the ComputeCluster that runs the queries; empty: the default
+ * @param namespace namespace for unqualified names; empty for the default
+ * @param timeoutMillis statement timeout; 0 for the server's limit
+ * @param cluster the ComputeCluster that runs the queries; empty for the default
  */
 record ClientSession(String namespace, long timeoutMillis, String cluster) {
   ClientSession withCluster(String name) {
@@ -20,9 +20,9 @@ record ClientSession(String namespace, long timeoutMillis, String cluster) {
   }
 
   /**
-   * A time such as {@code 90s} or {@code 1h30m}; 0 for null.
+   * Parses a duration such as {@code 90s} or {@code 1h30m}. Returns 0 for null or blank text.
    *
-   * @throws WeirException BAD_REQUEST
+   * @throws WeirException BAD_REQUEST if the duration is invalid
    */
   static long millis(@Nullable String text) {
     if (text == null || text.isBlank()) {
@@ -34,11 +34,11 @@ record ClientSession(String namespace, long timeoutMillis, String cluster) {
         return millis;
       }
     } catch (DateTimeParseException malformed) {
-      // Told below.
+      // Reported below.
     }
     throw new WeirException(
         ErrorCode.BAD_REQUEST,
-        "The header 'statement_timeout' is no length of time: " + text,
-        "Write it as 90s, 30m or 1h30m.");
+        "The header 'statement_timeout' is not a valid duration: " + text,
+        "Use a duration such as 90s, 30m or 1h30m.");
   }
 }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Failures as Flight clients see them. The text says everything, because that is all that most
- * clients show; the trailer {@code weir-error-code} has the code, and {@code weir-error-bin} the
- * {@link ErrorBody} as JSON.
+ * Translates errors to Flight statuses. The description is self-contained, because most clients
+ * show nothing else. The trailer {@code weir-error-code} carries the error code, and {@code
+ * weir-error-bin} the {@link ErrorBody} as JSON.
  */
 final class FlightErrors {
   private static final Logger LOG = LoggerFactory.getLogger(FlightErrors.class);
@@ -36,7 +36,7 @@ final class FlightErrors {
             new WeirException(
                 ErrorCode.INTERNAL,
                 "The call failed unexpectedly.",
-                "The log of the server has the details.",
+                "See the server log for details.",
                 failure));
       }
     };
@@ -57,7 +57,7 @@ final class FlightErrors {
         .toRuntimeException();
   }
 
-  /** {@code CODE: message (line 1, column 8). Hint}. */
+  /** Formats an error as {@code CODE: message (line 1, column 8) Hint}. */
   private static String text(WeirException failure) {
     StringBuilder text =
         new StringBuilder(failure.code().name()).append(": ").append(failure.getMessage());
@@ -75,7 +75,7 @@ final class FlightErrors {
     return switch (code) {
       case QUEUE_FULL, OUT_OF_MEMORY, DISK_FULL, RESULT_TOO_LARGE -> CallStatus.RESOURCE_EXHAUSTED;
       case ALREADY_EXISTS, PRIMARY_KEY_DUPLICATE -> CallStatus.ALREADY_EXISTS;
-      // Flight has no status for "try again"; this is the one that clients try again after.
+      // Flight has no ABORTED status; UNAVAILABLE is the status that clients retry.
       case COMMIT_CONFLICT -> CallStatus.UNAVAILABLE;
       default ->
           switch (code.httpStatus()) {

@@ -11,15 +11,17 @@ import org.apache.arrow.vector.ipc.ArrowReader;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The batches of a Flight stream, as other libraries of Arrow read them. Not thread-safe. */
+/** Adapts a Flight stream to an {@link ArrowReader}. Not thread-safe. */
 final class FlightRows extends ArrowReader {
   private final FlightStream stream;
   private boolean waiting;
   private @Nullable RuntimeException failure;
 
   /**
-   * @param stream stays with the caller
-   * @param begun whether its first batch has been read, and is to be read here
+   * Creates the reader.
+   *
+   * @param stream the source; the caller retains ownership
+   * @param begun whether the stream's first batch is already loaded and must be returned first
    */
   FlightRows(BufferAllocator allocator, FlightStream stream, boolean begun) {
     super(allocator);
@@ -41,7 +43,10 @@ final class FlightRows extends ArrowReader {
     }
   }
 
-  /** Throws what the stream threw: others pass on no more than its text. */
+  /**
+   * Rethrows the stream's original exception, if any. Consumers of the reader preserve only its
+   * message.
+   */
   void rethrow() {
     if (failure != null) {
       throw failure;
