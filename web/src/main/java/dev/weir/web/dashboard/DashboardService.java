@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Dashboards: list, read, store, delete. Thread-safe. */
+/** Lists, reads, stores and deletes dashboards. Thread-safe. */
 public final class DashboardService {
   private final ContentShelf<Dashboard, LoadedDashboard> shelf;
 
@@ -25,7 +25,7 @@ public final class DashboardService {
     this.shelf = shelf;
   }
 
-  /** Every dashboard of the tenant, by title. */
+  /** Lists the dashboards that the caller may view, sorted by title. */
   public List<DashboardSummary> list(Caller caller) {
     Set<String> favourites = shelf.listFavourites(caller);
     return shelf.list(caller).stream()
@@ -34,7 +34,7 @@ public final class DashboardService {
   }
 
   /**
-   * One dashboard; the visit is noted.
+   * Returns a dashboard and records the visit.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -43,28 +43,28 @@ public final class DashboardService {
     return answer(caller, stored);
   }
 
-  /** As {@link #read}, but records neither a visit nor an audit entry. For reconcilers. */
+  /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
   public DashboardAnswer readWithoutVisit(Caller caller, String slug) {
     return answer(caller, shelf.readWithoutVisit(caller, slug));
   }
 
   /**
-   * Checks and stores a dashboard.
+   * Validates and stores a dashboard. On failure the stored version is unchanged.
    *
-   * @param json the resource
-   * @param version that the caller has read; empty: any
-   * @throws WeirException INVALID_RESOURCE with every problem, TABLE_NOT_FOUND when all of them are
-   *     tables that are not there, PERMISSION_DENIED, COMMIT_CONFLICT: the old one stays
+   * @param json the Dashboard resource
+   * @param version the expected current version; empty to overwrite any version
+   * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
    */
   public DashboardAnswer put(Caller caller, String slug, String json, OptionalLong version) {
     return answer(caller, shelf.put(caller, Slug.parse(slug), json, version));
   }
 
   /**
-   * Whether {@link #put} would be refused; nothing is stored.
+   * Performs a dry run of {@link #put}.
    *
-   * @param json the resource
-   * @throws WeirException as {@link #put} does
+   * @param json the Dashboard resource
+   * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, String slug, String json) {
     shelf.check(caller, Slug.parse(slug), json);
@@ -80,7 +80,7 @@ public final class DashboardService {
   }
 
   /**
-   * Who saved a dashboard and when, the newest version first.
+   * Lists a dashboard's saved versions, newest first.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -89,7 +89,7 @@ public final class DashboardService {
   }
 
   /**
-   * The resource of one version.
+   * Returns a saved version of the resource.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -112,7 +112,7 @@ public final class DashboardService {
         shelf.isEditable(caller, stored, document));
   }
 
-  /** A page of another site shows the charts, not how they are made. */
+  /** Removes SQL, grants and annotations, which guests of an embedded dashboard must not see. */
   private static void hideStatements(ObjectNode document) {
     ((ObjectNode) document.path("metadata")).remove("annotations");
     ObjectNode spec = (ObjectNode) document.path("spec");

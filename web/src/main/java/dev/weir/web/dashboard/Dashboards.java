@@ -16,12 +16,12 @@ import dev.weir.web.content.ContentShelf;
 import java.time.InstantSource;
 
 /**
- * The services of dashboards, wired over one memory of them.
+ * The dashboard services, which share one dashboard cache.
  *
- * @param service list, read, store, delete
- * @param charts the rows of charts
- * @param options what filters may be set to
- * @param reports what reports show of them
+ * @param service lists, reads, stores and deletes dashboards
+ * @param charts serves chart data
+ * @param options serves filter options
+ * @param reports loads charts for reports
  */
 public record Dashboards(
     DashboardService service,
@@ -30,7 +30,9 @@ public record Dashboards(
     ChartSource reports) {
 
   /**
-   * @param publicUrl how a browser reaches the app, no slash at the end
+   * Creates the services.
+   *
+   * @param publicUrl base URL of the web UI, without a trailing slash
    */
   public static Dashboards create(
       QueryGateway gateway,
@@ -49,7 +51,7 @@ public record Dashboards(
         new DashboardReports(library));
   }
 
-  /** Their small pictures, drawn with what draws reports. */
+  /** Creates the thumbnail service, which uses the report renderer. */
   public Thumbnails thumbnails(
       DashboardLibrary library,
       CatalogService catalog,

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether the columns that filters restrict are there and of a fitting type. */
+/** Checks that the target columns of a dashboard's filters exist and have compatible types. */
 final class FilterChecks {
   private FilterChecks() {}
 
@@ -68,25 +68,25 @@ final class FilterChecks {
               path + ".column",
               "the table " + table.text() + " has no column \"" + target.column() + "\"",
               Suggestion.hint(target.column(), names)
-                  .orElse("it has " + String.join(", ", names))));
+                  .orElse("available columns: " + String.join(", ", names))));
     }
     return fits(type, column.get().type())
         ? Optional.empty()
         : Optional.of(
             Problem.of(
                 path + ".column",
-                "\"" + target.column() + "\" is of type " + column.get().type(),
+                "column \"" + target.column() + "\" has unsupported type " + column.get().type(),
                 type == FilterType.RANGE
-                    ? "a filter of type Range needs a number"
-                    : "a filter of type DateRange needs a date or a timestamp"));
+                    ? "a filter of type Range requires a numeric column"
+                    : "a filter of type DateRange requires a date or timestamp column"));
   }
 
   /**
-   * Whether a click on a mark can set the filter that the chart names: a range of days needs a time
-   * to begin with, and no name of a month.
+   * Checks that the chart's cross-filter field has a type that its filter accepts. For example, a
+   * date range needs a date or timestamp, not a month name.
    *
-   * @param path of the chart
-   * @param columns of its rows
+   * @param path field path of the chart
+   * @param columns columns of the chart's query result
    */
   static Optional<Problem> checkClick(
       String path, Chart chart, List<Filter> filters, List<ResultColumn> columns) {
@@ -105,17 +105,17 @@ final class FilterChecks {
     return Optional.of(
         Problem.of(
             path + ".crossFilter.field",
-            "a click on \""
+            "column \""
                 + cross.field()
-                + "\", of type "
+                + "\" of type "
                 + column.get().type()
-                + ", cannot set the filter \""
+                + " cannot set the filter \""
                 + cross.filter()
-                + "\", which takes a range of "
-                + (days ? "days" : "numbers"),
-            "name a column of "
-                + (days ? "dates or timestamps" : "numbers")
-                + ", or leave crossFilter out"));
+                + "\", which requires a range of "
+                + (days ? "dates" : "numbers"),
+            "specify a "
+                + (days ? "date or timestamp" : "numeric")
+                + " column, or omit crossFilter"));
   }
 
   private static boolean fits(FilterType type, String columnType) {

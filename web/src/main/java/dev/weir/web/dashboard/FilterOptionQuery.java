@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statement that finds what a filter may be set to, from its first target. Names are quoted,
- * what the reader types is a parameter.
+ * The query that loads a filter's options from its first target column. Identifiers are quoted, and
+ * the user's search text is passed as a parameter.
  *
- * @param sql one SELECT
- * @param parameters of the statement
+ * @param sql a single SELECT statement
+ * @param parameters values for the statement's placeholders
  */
 record FilterOptionQuery(String sql, List<@Nullable Object> parameters) {
 
@@ -33,7 +33,7 @@ record FilterOptionQuery(String sql, List<@Nullable Object> parameters) {
             List.of());
   }
 
-  /** The most frequent first, one more than the limit to know whether there are more. */
+  /** Selects the most frequent values, with one extra row to detect truncation. */
   private static FilterOptionQuery values(String column, String relation, String text, int limit) {
     String where =
         text.isEmpty()

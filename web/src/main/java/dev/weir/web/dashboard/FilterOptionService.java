@@ -22,9 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the filters of a dashboard may be set to, as far as the caller may see. Thread-safe. */
+/**
+ * Loads the selectable values of a dashboard's filters, using the caller's privileges. Thread-safe.
+ */
 public final class FilterOptionService {
-  /** Values that one call may ask for. */
+  /** Maximum number of values per request. */
   public static final int LIMIT_MAX = 1_000;
 
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
@@ -38,15 +40,17 @@ public final class FilterOptionService {
   }
 
   /**
-   * @param text only values that contain it, in any case; empty: all
-   * @param limit at most so many values
-   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or the failure of the query
+   * Loads the options of one filter.
+   *
+   * @param text case-insensitive substring that values must contain; empty for all values
+   * @param limit maximum number of values
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or the query's failure
    */
   public FilterOptions read(Caller caller, String slug, String filter, String text, int limit) {
     if (limit < 1 || limit > LIMIT_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'limit' is " + limit + ".",
+          "'limit' is out of range: " + limit + ".",
           "Use a number from 1 to " + LIMIT_MAX + ".");
     }
     LoadedDashboard dashboard = dashboards.load(caller, slug).parsed();

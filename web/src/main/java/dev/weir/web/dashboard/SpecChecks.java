@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the rules of the kind leave open and the app cannot show: layout and defaults. Pure. */
+/**
+ * Checks the layout and filter defaults of a dashboard, which the CRD schema does not validate.
+ * Pure functions.
+ */
 final class SpecChecks {
   private SpecChecks() {}
 
-  /** Every problem. */
+  /** Returns all layout and filter default problems. */
   static List<Problem> check(DashboardSpec spec) {
     List<Problem> problems = new ArrayList<>();
     layout(spec, problems);
@@ -35,7 +38,10 @@ final class SpecChecks {
       String path = "spec.layout[" + i + "]";
       if (!placed.add(item.chart())) {
         problems.add(
-            Problem.of(path, "\"" + item.chart() + "\" is placed twice", "remove one of them"));
+            Problem.of(
+                path,
+                "chart \"" + item.chart() + "\" appears twice in the layout",
+                "remove one of the layout entries"));
       }
       for (int j = 0; j < i; j++) {
         boolean together =
@@ -44,14 +50,14 @@ final class SpecChecks {
           problems.add(
               Problem.of(
                   path,
-                  "\"" + item.chart() + "\" covers \"" + items.get(j).chart() + "\"",
-                  "move one of them"));
+                  "chart \"" + item.chart() + "\" overlaps chart \"" + items.get(j).chart() + "\"",
+                  "move one of the charts"));
         }
       }
     }
   }
 
-  /** The tab of each chart. */
+  /** Returns the tab name of each chart. */
   private static Map<String, String> tabs(DashboardSpec spec) {
     String first = spec.tabs().isEmpty() ? "" : spec.tabs().getFirst().name();
     return spec.charts().stream()

@@ -1,14 +1,14 @@
 package dev.weir.web.dashboard;
 
 /**
- * The table of a filter's target, with its namespace.
+ * The qualified name of a filter's target table.
  *
- * @param namespace levels joined by dots
- * @param name without the namespace
+ * @param namespace namespace levels joined by dots
+ * @param name name without the namespace
  */
 record TargetName(String namespace, String name) {
 
-  /** {@code table} in the dashboard's namespace, or {@code namespace.table}. */
+  /** Parses {@code namespace.table}, or an unqualified {@code table} in the default namespace. */
   static TargetName of(String table, String defaultNamespace) {
     int dot = table.lastIndexOf('.');
     return dot < 0
@@ -16,7 +16,7 @@ record TargetName(String namespace, String name) {
         : new TargetName(table.substring(0, dot), table.substring(dot + 1));
   }
 
-  /** {@code namespace.table}. */
+  /** Returns the name as {@code namespace.table}. */
   String text() {
     return namespace + "." + name;
   }

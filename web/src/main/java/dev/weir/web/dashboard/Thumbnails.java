@@ -31,16 +31,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Small pictures of dashboards, for their list. One is drawn with all rows of the tables, and shown
- * to those who may see all of them; others get none. Drawn one at a time, beside the requests, when
- * somebody asks and the dashboard or its data have changed. Thread-safe.
+ * Renders and caches thumbnails for the dashboard list. A thumbnail is rendered from unfiltered
+ * data, so it is served only to users without row filters or masks on its tables. Rendering is
+ * single-threaded and asynchronous, triggered by a request after the dashboard or its data has
+ * changed. Thread-safe.
  */
 public final class Thumbnails implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Thumbnails.class);
   private static final long KEPT_BYTES_MAX = 32L << 20;
   private static final int WAITING_MAX = 200;
 
-  /** Data that change all the time do not have their dashboards drawn all the time. */
+  /**
+   * Minimum age before a data change triggers rendering, so that frequently updated tables do not
+   * cause constant rendering.
+   */
   private static final Duration FRESH = Duration.ofMinutes(10);
 
   private final DashboardLibrary library;
@@ -83,15 +87,15 @@ public final class Thumbnails implements AutoCloseable {
   }
 
   /**
-   * A picture.
+   * A cached thumbnail.
    *
-   * @param version of the dashboard
-   * @param tables whose rows it shows
-   * @param state of these tables
+   * @param version the dashboard version
+   * @param tables the tables that were read
+   * @param state metadata locations of those tables
    * @param access the permissions with which it was rendered
-   * @param png empty when it could not be drawn
+   * @param png the image; empty if rendering failed
    */
-  @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   private record Thumbnail(
       long version,
       List<String> tables,
@@ -101,8 +105,8 @@ public final class Thumbnails implements AutoCloseable {
       byte[] png) {}
 
   /**
-   * The picture of a dashboard as a PNG; none when there is none yet, or when the caller may not
-   * see all rows of its tables.
+   * Returns a dashboard's thumbnail as PNG. Returns empty if it is not rendered yet or the caller
+   * lacks unrestricted access to its tables.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -119,7 +123,7 @@ public final class Thumbnails implements AutoCloseable {
       return Optional.empty();
     }
     if (!guard.forViewer(caller).allows(held.access())) {
-      // A table was replaced, or the image shows the catalog as another user sees it.
+      // Render again: a table was replaced, or the image shows another user's view of the catalog.
       draw(caller, dashboard);
       return Optional.empty();
     }
@@ -154,7 +158,8 @@ public final class Thumbnails implements AutoCloseable {
       ZonedDateTime asOf = now.atZone(ZoneOffset.UTC);
       ReportRows rows =
           reader.read(charts.load(caller, dashboard.key().slug(), Map.of(), asOf), asOf);
-      // What the queries have read is surer than what was noted when the dashboard was stored.
+      // The tables actually read are more accurate than those recorded when the dashboard was
+      // stored.
       tables = rows.tables();
       access = rows.access();
       if (rows.failures() == 0 && catalog.mayRead(caller, tables)) {
@@ -164,7 +169,7 @@ public final class Thumbnails implements AutoCloseable {
       LOG.atDebug()
           .addKeyValue("dashboard", dashboard.key().slug())
           .addKeyValue("reason", e.getMessage())
-          .log("no picture of a dashboard");
+          .log("failed to render dashboard thumbnail");
     }
     return new Thumbnail(
         dashboard.version(), tables, catalog.listStates(caller, tables), access, now, png);

@@ -1,4 +1,4 @@
-/** Dashboards, and how a chart becomes a query and its rows an answer. */
+/** Dashboard storage, validation and chart queries. */
 @NullMarked
 package dev.weir.web.dashboard;
 

@@ -29,12 +29,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guests: who sees one dashboard in the frame of another site, with the rights of a role and for a
- * time. A token is random and the database keeps only its hash, so that a copy of it opens nothing.
- * Thread-safe.
+ * Issues and verifies guest tokens. A token gives temporary access to one embedded dashboard with
+ * the privileges of a role. Tokens are random and only their hashes are stored, so a copy of the
+ * database grants no access. Thread-safe.
  */
 public final class GuestService {
-  /** A dashboard may have so many tokens at a time. */
+  /** Maximum number of unexpired tokens per dashboard. */
   public static final int TOKENS_MAX = 10_000;
 
   private static final String PREFIX = "guest_";
@@ -44,7 +44,8 @@ public final class GuestService {
   private static final Duration LIFETIME_MAX = Duration.ofDays(365);
 
   /**
-   * What a Content-Security-Policy takes as the origin of a page, and nothing that would end it.
+   * Matches a Content-Security-Policy origin, excluding characters that could terminate the
+   * directive.
    */
   private static final Pattern SITE =
       Pattern.compile(
@@ -62,7 +63,9 @@ public final class GuestService {
   private final InstantSource clock;
 
   /**
-   * @param publicUrl how a browser reaches the app, no slash at the end
+   * Creates the service.
+   *
+   * @param publicUrl base URL of the web UI, without a trailing slash
    */
   public GuestService(
       GuestTokenRepository tokens,
@@ -79,23 +82,23 @@ public final class GuestService {
     this.clock = clock;
   }
 
-  /** Whether a bearer token is of this sort. */
+  /** Returns whether a bearer token is a guest token. */
   public static boolean isGuestToken(String token) {
     return token.startsWith(PREFIX);
   }
 
   /**
-   * Lets other sites show a dashboard.
+   * Creates a guest token for embedding a dashboard.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED for a dashboard of somebody else or
-   *     a role that the caller does not have, BAD_REQUEST for a wrong site or time
+   * @throws WeirException RESOURCE_NOT_FOUND; PERMISSION_DENIED if the caller does not own the
+   *     dashboard or have the role; BAD_REQUEST for an invalid site or lifetime
    */
   public GuestAnswer add(Caller caller, String slug, @Nullable GuestRequest request) {
     ContentSummary dashboard = owned(caller, slug);
     if (request == null || request.role() == null || request.sites() == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The request has no 'role' or no 'sites'.",
+          "The request must contain both 'role' and 'sites'.",
           "Send {\"role\": \"sales\", \"sites\": [\"https://intranet.example\"]}.");
     }
     checkSites(request.sites());
@@ -114,15 +117,15 @@ public final class GuestService {
     if (!kept) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The dashboard has " + TOKENS_MAX + " tokens, the most that there can be at a time.",
-          "Give them a shorter life, or end them all.");
+          "The dashboard has reached the limit of " + TOKENS_MAX + " guest tokens.",
+          "Use shorter token lifetimes, or revoke existing tokens.");
     }
     audit.record(caller, "create", "Guest of role " + request.role() + " on " + slug, AuditLog.OK);
     return new GuestAnswer(publicUrl + "/embed/" + slug + "/" + token, expires);
   }
 
   /**
-   * The unexpired tokens of a dashboard.
+   * Lists the unexpired tokens of a dashboard.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -155,13 +158,13 @@ public final class GuestService {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
           "The dashboard has no guest token with this id.",
-          "GET /api/v1/dashboards/" + slug + "/guests lists them.");
+          "List the tokens with GET /api/v1/dashboards/" + slug + "/guests.");
     }
     audit.record(caller, "revoke", "Guest on " + slug, AuditLog.OK);
   }
 
   /**
-   * Ends every token of a dashboard.
+   * Revokes all tokens of a dashboard.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -172,11 +175,13 @@ public final class GuestService {
   }
 
   /**
-   * Who asks with a guest's token. It reads its dashboard, and nothing else.
+   * Authenticates a request that carries a guest token. A guest may only read the token's
+   * dashboard.
    *
-   * @param method of the request
-   * @param path of the request
-   * @throws WeirException UNAUTHENTICATED when it has ended, PERMISSION_DENIED for anything else
+   * @param method the HTTP method
+   * @param path the request path
+   * @throws WeirException UNAUTHENTICATED if the token is no longer valid, PERMISSION_DENIED for a
+   *     request outside the token's scope
    */
   public Caller authenticate(String token, String method, String path) {
     GuestToken guest =
@@ -186,8 +191,8 @@ public final class GuestService {
                 () ->
                     new WeirException(
                         ErrorCode.UNAUTHENTICATED,
-                        "The time to see this dashboard here has ended.",
-                        "Load the page anew, or ask who runs this site."));
+                        "The link to this embedded dashboard has expired or was revoked.",
+                        "Reload the page, or contact the operator of this site."));
     String own = "/api/v1/dashboards/" + guest.slug();
     boolean reads =
         path.equals(own)
@@ -195,7 +200,9 @@ public final class GuestService {
             : path.startsWith(own) && PARTS.matcher(path.substring(own.length())).matches();
     if (!reads) {
       throw new WeirException(
-          ErrorCode.PERMISSION_DENIED, "This token shows one dashboard and nothing else.", null);
+          ErrorCode.PERMISSION_DENIED,
+          "A guest token only grants access to its own dashboard.",
+          null);
     }
     return findGuest(guest)
         .orElseThrow(
@@ -206,7 +213,10 @@ public final class GuestService {
                     "Ask the operator of this site for a new link."));
   }
 
-  /** The guest of a token, if its creator could create the same token now. */
+  /**
+   * Returns the guest identity of a token, provided that its creator could still create the same
+   * token.
+   */
   private Optional<Caller> findGuest(GuestToken token) {
     return users
         .find(token.tenant(), token.madeBy())
@@ -218,7 +228,10 @@ public final class GuestService {
         .flatMap(creator -> users.findGuest(token.tenant(), token.role()));
   }
 
-  /** The sites that may show the page of a token; none when it has ended. */
+  /**
+   * Lists the origins that may embed the token's dashboard; empty if the token has expired or was
+   * revoked.
+   */
   public List<String> listSites(String token) {
     return tokens.find(hash(token), clock.millis()).map(GuestToken::sites).orElse(List.of());
   }
@@ -228,13 +241,13 @@ public final class GuestService {
     if (!dashboard.isOwnedBy(caller)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Where the dashboard is shown is for " + dashboard.owner() + " to say.",
-          "Ask them or an administrator.");
+          "Embedding of the dashboard can only be managed by its owner, " + dashboard.owner() + ".",
+          "Ask the owner or an administrator.");
     }
     return dashboard;
   }
 
-  /** Returns the id of the role. */
+  /** Checks that the caller may embed the dashboard with this role, and returns the role's ID. */
   private String checkRole(Caller caller, ContentSummary dashboard, String role) {
     String roleId = users.loadRoleIds(caller.tenant()).apply(role);
     Optional<Caller> guest =
@@ -247,7 +260,7 @@ public final class GuestService {
           caller.admin()
               ? "There is no role '" + role + "'."
               : "You do not have the role '" + role + "'.",
-          "Choose a role whose rows may be seen there.");
+          "Choose a role whose data may be shown on the embedding site.");
     }
     if (!dashboard.mayRead(guest.get())) {
       throw new WeirException(
@@ -263,14 +276,15 @@ public final class GuestService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'sites' has " + sites.size() + " entries.",
-          "Name 1 to " + SITES_MAX + " sites.");
+          "Specify 1 to " + SITES_MAX + " sites.");
     }
     for (String site : sites) {
       if (site == null || !SITE.matcher(site).matches()) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
-            "'" + site + "' is not the address of a site.",
-            "Write it without a path, as https://intranet.example or https://*.example.com.");
+            "'" + site + "' is not a valid site origin.",
+            "Specify an origin without a path, such as https://intranet.example or "
+                + "https://*.example.com.");
       }
     }
   }
@@ -280,8 +294,8 @@ public final class GuestService {
     if (seconds < 1 || seconds > LIFETIME_MAX.toSeconds()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'lifetimeSeconds' is " + seconds + ".",
-          "Give 1 to " + LIFETIME_MAX.toSeconds() + " seconds, which are a year.");
+          "'lifetimeSeconds' is out of range: " + seconds + ".",
+          "Specify 1 to " + LIFETIME_MAX.toSeconds() + " seconds (one year).");
     }
     return seconds;
   }
@@ -292,7 +306,7 @@ public final class GuestService {
           .formatHex(
               MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Dashboards in the frames of other sites. */
+/** Embedding of dashboards in other sites through guest tokens. */
 @NullMarked
 package dev.weir.web.embed;
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A gateway that also knows the stored query history. Gateways hold only running and recent
- * queries, and lose them when they stop. Thread-safe.
+ * A query gateway that falls back to the stored query history. The underlying gateways hold only
+ * running and recent queries, and lose them on restart. Thread-safe.
  */
 public final class HistoryGateway extends ForwardingQueryGateway {
   private final QueryHistory history;
@@ -24,7 +24,7 @@ public final class HistoryGateway extends ForwardingQueryGateway {
     this.history = history;
   }
 
-  /** Gateways come first: only they have the result. */
+  /** Searches the gateways first because only they hold query results. */
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     return super.find(queryId, caller).or(() -> history.find(queryId, caller).map(PastQuery::new));

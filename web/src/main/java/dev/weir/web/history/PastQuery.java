@@ -8,9 +8,9 @@ import java.io.OutputStream;
 import java.util.function.Consumer;
 
 /**
- * A query of which only the history is left.
+ * A handle for a query that exists only in the stored history, without its result.
  *
- * @param status its last
+ * @param status the final status
  */
 record PastQuery(QueryStatus status) implements QueryHandle {
   @Override
@@ -31,7 +31,7 @@ record PastQuery(QueryStatus status) implements QueryHandle {
 
   @Override
   public void cancel() {
-    // It has ended.
+    // The query has already finished.
   }
 
   @Override
@@ -46,6 +46,8 @@ record PastQuery(QueryStatus status) implements QueryHandle {
 
   private WeirException expired() {
     return new WeirException(
-        ErrorCode.QUERY_NOT_FOUND, "the result of query " + id() + " has expired", "Run it again.");
+        ErrorCode.QUERY_NOT_FOUND,
+        "the result of query " + id() + " has expired",
+        "Run the query again.");
   }
 }

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The home page of a caller, and the stars that it shows. Thread-safe. */
+/** Builds a user's home page and manages their favorites. Thread-safe. */
 public final class HomeService {
   private static final int RECENT_MAX = 12;
   private static final int ATTENTION_MAX = 20;
@@ -57,7 +57,7 @@ public final class HomeService {
     this.clock = clock;
   }
 
-  /** Recent objects, favourites and what needs the caller. */
+  /** Returns the caller's recent objects, favorites and attention items. */
   public HomeAnswer read(Caller caller) {
     List<MarkedContent> visits = marks.listVisits(caller);
     List<ContentSummary> all = content.list(caller);
@@ -74,7 +74,7 @@ public final class HomeService {
   /**
    * Stars an object.
    *
-   * @throws WeirException BAD_REQUEST for a kind that has no stars, RESOURCE_NOT_FOUND
+   * @throws WeirException BAD_REQUEST if the kind cannot be starred, RESOURCE_NOT_FOUND
    */
   public void addFavourite(Caller caller, String kind, String slug) {
     ContentKind known = kind(kind);
@@ -86,9 +86,9 @@ public final class HomeService {
   }
 
   /**
-   * Takes a star away; nothing happens when there is none.
+   * Unstars an object. Does nothing if it is not starred.
    *
-   * @throws WeirException BAD_REQUEST for a kind that has no stars
+   * @throws WeirException BAD_REQUEST if the kind cannot be starred
    */
   public void removeFavourite(Caller caller, String kind, String slug) {
     marks.removeFavourite(caller, kind(kind), slug);
@@ -108,7 +108,7 @@ public final class HomeService {
                 });
       }
     }
-    // Room that is left shows what changed last.
+    // Fill the remaining slots with the most recently changed objects.
     all.stream()
         .filter(summary -> !shown.contains(summary.key().kind() + summary.key().slug()))
         .sorted(Comparator.comparingLong(ContentSummary::updatedEpochMillis).reversed())
@@ -124,7 +124,7 @@ public final class HomeService {
         .toList();
   }
 
-  /** Comments that ask the caller to look, in notebooks that they may see. */
+  /** Returns comments that mention the caller, in notebooks that the caller may view. */
   private Stream<AttentionItem> mentions(Caller caller) {
     return comments.listMentions(caller, ATTENTION_MAX).stream()
         .flatMap(
@@ -138,7 +138,7 @@ public final class HomeService {
 
   private static AttentionItem mention(ContentSummary notebook, NotebookComment comment) {
     return new AttentionItem(
-        Ids.name(comment.author()) + " asks you in “" + notebook.title() + "”",
+        Ids.name(comment.author()) + " mentioned you in “" + notebook.title() + "”",
         comment.text().substring(0, Math.min(EXCERPT_MAX, comment.text().length())),
         "/n/" + comment.slug() + "#" + comment.cell());
   }
@@ -157,10 +157,13 @@ public final class HomeService {
         .map(
             problem ->
                 new AttentionItem(
-                    "“" + summary.title() + "” fails", problem, path + summary.key().slug()));
+                    "“" + summary.title() + "” is failing", problem, path + summary.key().slug()));
   }
 
-  /** The object of a mark, unless it is gone or closed to the caller. */
+  /**
+   * Resolves a favorite or visit to its object; empty if the object was deleted or the caller may
+   * not view it.
+   */
   private Optional<ContentItem> find(Caller caller, MarkedContent mark) {
     Long visited = mark.epochMillis() == 0 ? null : Long.valueOf(mark.epochMillis());
     if (mark.kind() == ContentKind.TABLE) {
@@ -194,7 +197,7 @@ public final class HomeService {
             () ->
                 new WeirException(
                     ErrorCode.BAD_REQUEST,
-                    "'" + label + "' cannot be starred.",
+                    "Objects of kind '" + label + "' cannot be starred.",
                     "Use dashboard, notebook or table."));
   }
 }

@@ -1,4 +1,4 @@
-/** Home page and favourites. */
+/** The home page and favorites. */
 @NullMarked
 package dev.weir.web.home;
 

@@ -6,14 +6,14 @@ import dev.weir.database.ContentKind;
 import dev.weir.queue.Job;
 import org.jspecify.annotations.Nullable;
 
-/** The stored outputs of a job, as {@link OutputGuard} lets one viewer see them. */
+/** Redacts the stored outputs of a job for a viewer, according to {@link OutputGuard}. */
 public final class JobOutputs {
   private JobOutputs() {}
 
-  /** The error of the job; null if it has none. */
+  /** Returns the job's error, redacted if necessary, or null if there is none. */
   public static ErrorBody.@Nullable Detail error(Job job, OutputGuard.Check check) {
     ErrorBody.Detail error = job.error();
-    // An earlier version stored no permissions. Only its reports ran as other users.
+    // Older versions recorded no permissions. Of their jobs, only reports ran as other users.
     boolean own = job.errorAccess() == null && !job.kind().equals(ContentKind.REPORT.label());
     return error == null || own ? error : check.redact(error, job.errorAccess());
   }

@@ -12,7 +12,10 @@ import dev.weir.web.api.JobAnswer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A principal's jobs; for an administrator, everybody's. Thread-safe. */
+/**
+ * Lists, cancels and retries jobs. Users access their own jobs, and administrators access all jobs.
+ * Thread-safe.
+ */
 public final class JobService {
   private final JobQueue queue;
   private final OutputGuard guard;
@@ -23,9 +26,9 @@ public final class JobService {
   }
 
   /**
-   * Jobs, newest first.
+   * Lists jobs, newest first.
    *
-   * @param state null: any
+   * @param state the state to filter by; null for all states
    */
   public List<JobAnswer> list(Caller caller, @Nullable JobState state, int limit) {
     String principal = caller.admin() ? null : caller.id();
@@ -36,16 +39,16 @@ public final class JobService {
   }
 
   /**
-   * One job.
+   * Returns a job.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, also when it is somebody else's
+   * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or belongs to another user
    */
   public JobAnswer read(Caller caller, String id) {
     return answer(caller, require(caller, id));
   }
 
   /**
-   * Asks a job to stop, unless it has ended.
+   * Requests cancellation of a job unless it has finished.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -55,9 +58,9 @@ public final class JobService {
   }
 
   /**
-   * Has a job that failed or was cancelled done again.
+   * Requeues a failed or cancelled job.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND; BAD_REQUEST when it is neither
+   * @throws WeirException RESOURCE_NOT_FOUND, or BAD_REQUEST if the job is in another state
    */
   public JobAnswer retry(Caller caller, String id) {
     Job job = require(caller, id);
@@ -65,7 +68,7 @@ public final class JobService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The job " + id + " is " + job.state() + ".",
-          "Only one that is FAILED or CANCELLED can be tried again.");
+          "Only FAILED or CANCELLED jobs can be retried.");
     }
     return answer(caller, queue.retry(job.id()).orElse(job));
   }
@@ -75,9 +78,10 @@ public final class JobService {
   }
 
   /**
-   * The job with all that it has stored, which the caller must not return unchecked.
+   * Returns a job with its unredacted outputs, which must not be sent to a client without an access
+   * check.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, also for a job of another user
+   * @throws WeirException RESOURCE_NOT_FOUND if the job does not exist or belongs to another user
    */
   public Job require(Caller caller, String id) {
     return queue
@@ -89,6 +93,7 @@ public final class JobService {
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
                     "There is no job '" + id.substring(0, Math.min(100, id.length())) + "'.",
-                    "GET /api/v1/jobs lists them; they are forgotten a week after their end."));
+                    "List jobs with GET /api/v1/jobs. Jobs are deleted a week after "
+                        + "they finish."));
   }
 }

@@ -1,4 +1,4 @@
-/** Jobs as their owners see them. */
+/** User access to background jobs. */
 @NullMarked
 package dev.weir.web.job;
 

@@ -22,14 +22,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The queries of dashboards, notebooks and reports, as they are sent. Stateless. */
+/** Extracts the queries that a dashboard, notebook or report would run. Stateless. */
 final class ContentStatements {
   private ContentStatements() {}
 
   /**
-   * @param caller who would ask them
-   * @param describer asks the gateway
-   * @throws dev.weir.contracts.error.WeirException for a parameter without a good value
+   * Returns the object's queries.
+   *
+   * @param caller the user who would run the queries
+   * @param describer describes a statement through the gateway
+   * @throws dev.weir.contracts.error.WeirException if a notebook parameter has no valid value
    */
   static List<QueryRequest> of(
       Caller caller,
@@ -70,7 +72,7 @@ final class ContentStatements {
 
   private static <R extends WeirResource<?, ?>> R read(Class<R> type, StoredContent content) {
     return ResourceWriter.fromTree(type, ResourceDocument.read(content.resource()))
-        .orElseThrow(() -> new IllegalStateException("a stored resource cannot be read"));
+        .orElseThrow(() -> new IllegalStateException("failed to parse a stored resource"));
   }
 
   private static QueryRequest request(Caller caller, @Nullable String sql, String namespace) {

@@ -20,14 +20,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the dashboards, notebooks and reports that would miss a table or a column, by what the
- * gateway says that their statements read, also through views. Thread-safe.
+ * Finds the dashboards, notebooks and reports that depend on a table or column, directly or through
+ * views. The gateway determines what each statement reads. Thread-safe.
  */
 final class Dependents {
   private static final List<ContentKind> KINDS =
       List.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
 
-  /** Of one search; what has more than that may use the column. */
+  /**
+   * Maximum number of statements analyzed per search. Remaining statements count as possible uses.
+   */
   private static final int STATEMENTS_MAX = 2_000;
 
   private final ContentRepository content;
@@ -39,16 +41,18 @@ final class Dependents {
   }
 
   /**
-   * Something that reads a table or column.
+   * An object that reads a table or column.
    *
-   * @param certain false: one of its statements cannot be read, so it may be that one
+   * @param certain false if the dependency is assumed because a statement could not be analyzed
    */
   record Dependent(ContentSummary content, boolean certain) {}
 
   /**
-   * @param caller who wants to know; what they may not see is found, too
-   * @param table {@code namespace.table}
-   * @param column of it; null: any
+   * Lists the dependents of a table or column.
+   *
+   * @param caller the requesting user; the result includes objects that they may not view
+   * @param table the table as {@code namespace.table}
+   * @param column a column of the table; null for any use of the table
    */
   List<Dependent> list(Caller caller, String table, @Nullable String column) {
     Search search = new Search(caller, table, column);
@@ -80,7 +84,8 @@ final class Dependents {
     void look(ContentSummary summary) {
       boolean reads = summary.relations().contains(table);
       Use use = reads && column == null ? Use.CERTAIN : Use.NONE;
-      // Notebooks may have statements that nobody could read when they were stored.
+      // A notebook's recorded relations may be incomplete because notebooks can be saved with
+      // invalid cells.
       if (use == Use.NONE && (reads || summary.key().kind() == ContentKind.NOTEBOOK)) {
         use = content.find(summary.key()).map(stored -> read(stored, reads)).orElse(Use.NONE);
       }
@@ -108,7 +113,9 @@ final class Dependents {
       return most;
     }
 
-    /** Filters of a dashboard name columns beside its statements. */
+    /**
+     * Returns whether a dashboard filter targets the column, which its statements would not reveal.
+     */
     private boolean filters(StoredContent stored) {
       return stored.key().kind() == ContentKind.DASHBOARD
           && ResourceWriter.fromTree(Dashboard.class, ResourceDocument.read(stored.resource()))
@@ -152,7 +159,8 @@ final class Dependents {
     }
 
     /**
-     * The statement is broken, or reads what the caller may not; a gateway that is away is no use.
+     * Treats an invalid or unauthorized statement as a possible use. Server and authentication
+     * errors are rethrown.
      */
     private static Use unreadable(WeirException e) {
       if (e.code().httpStatus() >= 500 || e.code() == ErrorCode.UNAUTHENTICATED) {

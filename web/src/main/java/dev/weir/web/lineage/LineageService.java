@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Follows tables to what they are made of and to what is made of them. Thread-safe. */
+/** Computes the upstream and downstream lineage of tables. Thread-safe. */
 public final class LineageService {
   private static final int DEPTH_MAX = 10;
 
-  /** Up, and as many down. */
+  /** Maximum number of edges in each direction. */
   private static final int STEPS_MAX = 200;
 
   private final CatalogService catalog;
@@ -36,18 +36,18 @@ public final class LineageService {
   }
 
   /**
-   * The lineage of a table or view. A table that the caller may not see is left out, with what lies
-   * behind it.
+   * Returns the lineage of a table or view. Tables that the caller may not see are omitted, along
+   * with tables reachable only through them.
    *
-   * @param depth steps up and down
-   * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, BAD_REQUEST for a depth out of
-   *     range
+   * @param depth maximum distance in each direction
+   * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, or BAD_REQUEST if the depth is out
+   *     of range
    */
   public LineageAnswer read(Caller caller, String namespace, String name, int depth) {
     if (depth < 1 || depth > DEPTH_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'depth' is " + depth + ".",
+          "'depth' is out of range: " + depth + ".",
           "Use a number from 1 to " + DEPTH_MAX + ".");
     }
     String table = catalog.findName(caller, namespace, name);
@@ -60,7 +60,7 @@ public final class LineageService {
     return new LineageAnswer(table, up.steps, down.steps, up.complete && down.complete);
   }
 
-  /** One direction from a table, step by step. */
+  /** A breadth-first traversal in one direction. */
   private final class Walk {
     private final Caller caller;
     private final Set<String> visible;

@@ -31,14 +31,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Who and what reads a table. Thread-safe. */
+/** Reports the users, objects and queries that read a table. Thread-safe. */
 public final class ReaderService {
   private static final int QUERIES_MAX = 10;
 
-  /** Statements from which those are taken: several people may have run the same. */
+  /**
+   * Number of per-user statement records from which the top queries are computed. Several users may
+   * have run the same SQL.
+   */
   private static final int STATEMENTS_MAX = 200;
 
-  /** Saved queries that are looked into, of those that have the table's name in their text. */
+  /** Maximum number of saved queries to analyze among those that mention the table's name. */
   private static final int SAVED_MAX = 50;
 
   private static final Map<Origin.Kind, ContentKind> KINDS =
@@ -73,7 +76,7 @@ public final class ReaderService {
   }
 
   /**
-   * The readers of a table or view.
+   * Returns the readers of a table or view.
    *
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND
    */
@@ -147,7 +150,7 @@ public final class ReaderService {
     return objects;
   }
 
-  /** Those whose text has the name, and which then are found to mean the table. */
+  /** Finds saved queries that read the table, filtering by name before analyzing their SQL. */
   private List<StoredQuery> savedQueries(Caller caller, String table) {
     String name = table.substring(table.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     return console.listQueries(caller).stream()
@@ -171,7 +174,7 @@ public final class ReaderService {
       if (e.code() == ErrorCode.UNAVAILABLE) {
         throw e;
       }
-      // It cannot be run, so it reads nothing.
+      // An invalid statement reads no tables.
       return false;
     }
   }

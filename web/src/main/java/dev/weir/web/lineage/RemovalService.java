@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops tables and columns, and refuses when dashboards, notebooks or reports would miss them. SQL
- * drops them without a question. Thread-safe.
+ * Drops tables and columns unless dashboards, notebooks or reports depend on them. SQL DROP
+ * statements have no such check. Thread-safe.
  */
 public final class RemovalService {
-  /** Names in a refusal; it says how many more there are. */
+  /** Maximum number of dependents named in an error. The remainder is reported as a count. */
   private static final int NAMES_MAX = 20;
 
   private final TableService tables;
@@ -30,13 +30,13 @@ public final class RemovalService {
   }
 
   /**
-   * Drops a table with its rows, or a column of it with its values.
+   * Drops a table or column with its data.
    *
-   * @param column null: the whole table
-   * @param force whatever uses it
+   * @param column null for the whole table
+   * @param force whether to skip the dependency check
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, COLUMN_NOT_FOUND,
-   *     PERMISSION_DENIED; BAD_REQUEST when a Table resource would make it again; IN_USE with the
-   *     names of what uses it
+   *     PERMISSION_DENIED; BAD_REQUEST if a Table resource manages the table; IN_USE, naming the
+   *     dependents
    */
   public void drop(
       Caller caller, String namespace, String name, @Nullable String column, boolean force) {
@@ -50,7 +50,7 @@ public final class RemovalService {
                 + " is used by "
                 + names(caller, users)
                 + ".",
-            "Change them first, or drop it all the same with force=true.");
+            "Update those objects first, or drop it anyway with force=true.");
       }
     }
     tables.drop(caller, wanted);
@@ -81,6 +81,6 @@ public final class RemovalService {
         + " '"
         + content.title()
         + "'"
-        + (user.certain() ? "" : " (perhaps: not all of its queries can be read)");
+        + (user.certain() ? "" : " (possibly: some of its queries could not be analyzed)");
   }
 }

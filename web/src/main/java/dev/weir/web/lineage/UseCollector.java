@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes over into the metadata DB what gateways remember of tables that were read and made: every
- * few seconds, and whenever somebody asks for it. Every web server does so; each use is counted
- * once. Thread-safe.
+ * Copies the gateways' in-memory records of table reads and writes to the metadata DB, every few
+ * seconds and on demand. Every web server runs a collector, but each use is counted once.
+ * Thread-safe.
  */
 public final class UseCollector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UseCollector.class);
@@ -33,9 +33,7 @@ public final class UseCollector implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::collect, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
   }
 
-  /**
-   * Takes over what is new. When that fails, what is known already is shown, and it is tried again.
-   */
+  /** Stores new usage records. Failures are logged, and the next run retries. */
   synchronized void collect() {
     try {
       Map<String, Long> known = repository.findKnown();
@@ -43,14 +41,16 @@ public final class UseCollector implements AutoCloseable {
         repository.add(log, known.getOrDefault(log.id(), 0L));
       }
     } catch (WeirException e) {
-      LOG.atWarn().addKeyValue("code", e.code()).setCause(e).log("uses of tables not added up");
+      LOG.atWarn().addKeyValue("code", e.code()).setCause(e).log("failed to collect table usage");
     } catch (RuntimeException e) {
-      // The timer would never try again.
-      LOG.atError().setCause(e).log("uses of tables not added up");
+      // An uncaught exception would cancel the scheduled task.
+      LOG.atError().setCause(e).log("failed to collect table usage");
     }
   }
 
-  /** Takes over the last ones; the gateway and the database are still there. */
+  /**
+   * Collects the remaining records. Must be called before the gateway and the database are closed.
+   */
   @Override
   public void close() {
     timer.shutdownNow();

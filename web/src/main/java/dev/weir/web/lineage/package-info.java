@@ -1,4 +1,4 @@
-/** Where tables come from, what is made of them, and who reads them. */
+/** Table lineage and usage tracking. */
 @NullMarked
 package dev.weir.web.lineage;
 

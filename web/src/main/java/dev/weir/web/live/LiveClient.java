@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * The other end of one live socket: who it is, when it was last heard of, and the bounded queue of
- * what it asks for, done one after another on a virtual thread of its own. Thread-safe.
+ * The client of one WebSocket connection: its identity, its last activity, and a bounded queue of
+ * requests that run sequentially on a dedicated virtual thread. Thread-safe.
  */
 public final class LiveClient implements AutoCloseable {
   private final Caller caller;
@@ -21,8 +21,10 @@ public final class LiveClient implements AutoCloseable {
   private volatile long heardNanos = System.nanoTime();
 
   /**
-   * @param identity asks anew who the client is
-   * @param waitingMax messages that may wait
+   * Creates the client.
+   *
+   * @param identity reauthenticates the client
+   * @param waitingMax maximum number of queued messages
    */
   public LiveClient(Caller caller, Supplier<Caller> identity, int waitingMax) {
     this.caller = caller;
@@ -37,36 +39,36 @@ public final class LiveClient implements AutoCloseable {
             Thread.ofVirtual().name("live-", 0).factory());
   }
 
-  /** Who opened the socket. */
+  /** Returns the user who opened the connection. */
   public Caller caller() {
     return caller;
   }
 
   /**
-   * Who it is now, by what the socket was opened with.
+   * Reauthenticates the client with the credentials from the handshake.
    *
-   * @throws WeirException UNAUTHENTICATED when that is no longer good, UNAVAILABLE when nobody can
-   *     say
+   * @throws WeirException UNAUTHENTICATED if they are no longer valid, UNAVAILABLE if they cannot
+   *     be verified
    */
   public Caller recheck() {
     return identity.get();
   }
 
-  /** Something came from the client. */
+  /** Records that a message was received. */
   public void heard() {
     heardNanos = System.nanoTime();
   }
 
-  /** For how long nothing has come. */
+  /** Returns the time since the last received message. */
   public long silentMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNanos);
   }
 
   /**
-   * Does something with a large message after what waits already; false when too much does.
+   * Queues the handling of a large message. Returns false if the queue is full or already holds
+   * more than {@code bytesMax} bytes.
    *
-   * @param bytes of the message; beside one that waits there is room for as much as {@code
-   *     bytesMax}
+   * @param bytes size of the message
    */
   public boolean enqueue(Runnable work, int bytes, int bytesMax) {
     if (waitingBytes.get() > bytesMax) {
@@ -83,7 +85,7 @@ public final class LiveClient implements AutoCloseable {
         });
   }
 
-  /** Does something after what waits already; false when too much does. */
+  /** Queues a task. Returns false if the queue is full. */
   public boolean enqueue(Runnable work) {
     try {
       worker.execute(work);
@@ -94,8 +96,8 @@ public final class LiveClient implements AutoCloseable {
   }
 
   /**
-   * Drops what waits. What is being done ends by itself: it is short, and not every database is
-   * fond of threads that are interrupted.
+   * Discards queued tasks. The running task is not interrupted: it is short, and some databases do
+   * not tolerate interrupts.
    */
   @Override
   public void close() {

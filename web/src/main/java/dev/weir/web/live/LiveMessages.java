@@ -11,19 +11,19 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.web.WeirVersion;
 
 /**
- * What is said on a live socket: one JSON object a message, its {@code type} telling what it is.
- * Pure.
+ * Parses and builds the text messages of the WebSocket protocol. Each is a JSON object with a
+ * {@code type} field. Pure functions.
  */
 public final class LiveMessages {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final String KNOWN =
-      "A client may send {\"type\": \"ping\", \"id\": 1}, {\"type\": \"join\", \"notebook\":"
-          + " \"NAME\"} and then edits of that notebook, as bytes.";
+      "Send {\"type\": \"ping\", \"id\": 1}, or send {\"type\": \"join\", \"notebook\":"
+          + " \"NAME\"} followed by notebook edits as binary messages.";
 
   private LiveMessages() {}
 
-  /** What the server says first. */
+  /** Builds the server's first message. */
   public static String hello(Caller caller) {
     return of("hello")
         .put("version", WeirVersion.CURRENT)
@@ -31,16 +31,16 @@ public final class LiveMessages {
         .toString();
   }
 
-  /** What a client asks for. */
+  /** A message from a client. */
   public sealed interface Request {}
 
   /**
-   * A sign of life.
+   * A keep-alive request.
    *
-   * @param id a text or a number
+   * @param id a string or number that is echoed in the response
    */
   public record Ping(JsonNode id) implements Request {
-    /** The answer. */
+    /** Builds the response to this ping. */
     public String pong() {
       ObjectNode pong = of("pong");
       pong.set("id", id);
@@ -48,20 +48,20 @@ public final class LiveMessages {
     }
   }
 
-  /** Opens a notebook to write it with others. */
+  /** Joins a notebook for collaborative editing. */
   public record Join(String notebook) implements Request {}
 
   /**
-   * Where the client is in its notebook.
+   * The client's position in its notebook.
    *
-   * @param state for other clients
+   * @param state opaque data relayed to other clients
    */
   public record Presence(String state) implements Request {}
 
   /**
-   * Reads a message.
+   * Parses a client message.
    *
-   * @throws WeirException BAD_REQUEST for one that is not understood
+   * @throws WeirException BAD_REQUEST if it is malformed
    */
   public static Request parse(String message) {
     JsonNode asked = read(message);
@@ -72,42 +72,42 @@ public final class LiveMessages {
       case "ping" -> {
         JsonNode id = field(asked, "id");
         if (!id.isTextual() && !id.isNumber()) {
-          throw refused("The ping has no 'id' that is a text or a number.");
+          throw refused("The ping's 'id' must be a string or a number.");
         }
         yield new Ping(id);
       }
       case "join" -> new Join(text(asked, "notebook"));
       case "presence" -> new Presence(text(asked, "state"));
-      default -> throw refused("The message has no 'type' that is known.");
+      default -> throw refused("The message's 'type' is missing or unknown.");
     };
   }
 
   private static String text(JsonNode asked, String name) {
     JsonNode value = field(asked, name);
     if (!value.isTextual()) {
-      throw refused("The message has no '" + name + "' that is a text.");
+      throw refused("The message's '" + name + "' must be a string.");
     }
     return value.asText();
   }
 
   private static JsonNode field(JsonNode asked, String name) {
     if (asked.size() > 2) {
-      throw refused("The message has fields beside 'type' and '" + name + "'.");
+      throw refused("The message has fields other than 'type' and '" + name + "'.");
     }
     return asked.path(name);
   }
 
-  /** The refusal of a text that is too long for its purpose. */
+  /** Creates the error for a string that exceeds its length limit. */
   public static WeirException tooLong(int lettersMax) {
-    return refused("The message has a text of more than " + lettersMax + " characters.");
+    return refused("The message contains a string longer than " + lettersMax + " characters.");
   }
 
-  /** The refusal of something that is only said in a notebook. */
+  /** Creates the error for a notebook message sent before joining a notebook. */
   public static WeirException notJoined() {
-    return refused("The message is for a notebook, and none is open on this socket.");
+    return refused("The message requires a notebook, but this connection has not joined one.");
   }
 
-  /** A failure, as a message. */
+  /** Builds an error message. */
   public static String error(WeirException failure) {
     ObjectNode message = of("error");
     message
@@ -122,7 +122,7 @@ public final class LiveMessages {
     try {
       return JSON.readTree(message);
     } catch (JsonProcessingException e) {
-      throw refused("The message is not JSON.");
+      throw refused("The message is not valid JSON.");
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How many sockets are open, and whose. Thread-safe. */
+/** Enforces the per-user and per-server limits on open WebSocket connections. Thread-safe. */
 public final class LiveSeats {
   private final LiveConfig limits;
   private final Map<String, User> bySocket = new HashMap<>();
@@ -25,22 +25,23 @@ public final class LiveSeats {
   }
 
   /**
-   * Whether there is room for one more, for now.
+   * Checks that the caller could open another connection, without reserving a slot.
    *
    * @throws WeirException QUEUE_FULL
    */
   public synchronized void check(Caller caller) {
     int own = byUser.getOrDefault(User.of(caller), 0);
     if (own >= limits.socketsOfUserMax()) {
-      throw full("You have " + own + " live sockets open, which is as many as a user may have.");
+      throw full("You have " + own + " WebSocket connections open, which is the limit per user.");
     }
     if (bySocket.size() >= limits.socketsMax()) {
-      throw full("As many live sockets are open as this server takes: " + bySocket.size() + ".");
+      throw full(
+          "The server has reached its limit of WebSocket connections: " + bySocket.size() + ".");
     }
   }
 
   /**
-   * Takes a seat for a socket.
+   * Acquires a slot for a connection.
    *
    * @throws WeirException QUEUE_FULL
    */
@@ -50,7 +51,7 @@ public final class LiveSeats {
     byUser.merge(User.of(caller), 1, Integer::sum);
   }
 
-  /** Gives the seat back, when that socket has one. */
+  /** Releases the connection's slot if it has one. */
   public synchronized void leave(String socket) {
     User user = bySocket.remove(socket);
     if (user != null) {
@@ -62,13 +63,13 @@ public final class LiveSeats {
     return count == 1 ? null : count - 1;
   }
 
-  /** Sockets that have a seat. */
+  /** Returns the number of slots in use. */
   public synchronized int taken() {
     return bySocket.size();
   }
 
   private static WeirException full(String what) {
     return new WeirException(
-        ErrorCode.QUEUE_FULL, what, "Close one that is not needed, or try again in a moment.");
+        ErrorCode.QUEUE_FULL, what, "Close an unused connection, or try again later.");
   }
 }

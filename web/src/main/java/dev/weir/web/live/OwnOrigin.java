@@ -6,19 +6,19 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the pages of this server from those of other sites. A browser sends its cookie along
- * whichever page opens a socket, lets that page read what comes, and tells the truth about the page
- * in {@code Origin}. Pure.
+ * Prevents cross-site WebSocket hijacking. Browsers send cookies with a handshake from any page and
+ * let that page read the messages, but they report the page's origin reliably in {@code Origin}.
+ * Pure functions.
  */
 public final class OwnOrigin {
   private OwnOrigin() {}
 
   /**
-   * Refuses the page of another site.
+   * Rejects a cross-origin handshake.
    *
-   * @param origin null when the header is missing
-   * @param secure whether the browser speaks TLS
-   * @param host the header Host: what the browser takes this server for
+   * @param origin the Origin header, or null if absent
+   * @param secure whether the browser connected with TLS
+   * @param host the Host header
    * @throws WeirException PERMISSION_DENIED
    */
   public static void require(@Nullable String origin, boolean secure, @Nullable String host) {
@@ -28,9 +28,9 @@ public final class OwnOrigin {
         || !origin.toLowerCase(Locale.ROOT).equals(own.toLowerCase(Locale.ROOT))) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "The socket comes with a cookie, and not from a page of this server.",
-          "Open it from the app, or send the header 'Authorization: Bearer TOKEN' instead of the"
-              + " cookie.");
+          "A WebSocket connection authenticated by cookie must originate from this " + "server.",
+          "Connect from the Weir UI, or send the header 'Authorization: Bearer TOKEN' "
+              + "instead of the cookie.");
     }
   }
 }

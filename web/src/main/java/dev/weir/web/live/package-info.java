@@ -1,4 +1,4 @@
-/** Live sockets: who may open one, how many there may be, and what is said on them. */
+/** WebSocket connections: origin checks, connection limits and the message protocol. */
 @NullMarked
 package dev.weir.web.live;
 

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Leaves cells to the workers, which tell the pages of the notebook how far they are and keep their
- * results with it. Thread-safe.
+ * Runs notebook cells as background jobs. Workers publish progress to the notebook's open pages and
+ * store the results with the notebook. Thread-safe.
  */
 final class BackgroundCells {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
@@ -34,7 +34,7 @@ final class BackgroundCells {
   private static final List<JobState> LISTED =
       List.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED);
 
-  /** So many jobs of somebody are looked through in each of those states. */
+  /** Maximum number of a user's jobs examined per state. */
   private static final int JOBS_MAX = 100;
 
   private final QueryGateway gateway;
@@ -48,10 +48,10 @@ final class BackgroundCells {
   }
 
   /**
-   * Queues a cell.
+   * Submits a cell as a job.
    *
-   * @throws WeirException as {@link PreparedCell#of}; QUEUE_FULL; what is wrong with the statement,
-   *     as far as that is known without running
+   * @throws WeirException for the same reasons as {@link PreparedCell#of}, QUEUE_FULL, or any
+   *     statement error that is detectable without running it
    */
   StartedCell start(Caller caller, Slug slug, NotebookSpec spec, String name) {
     PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
@@ -76,7 +76,7 @@ final class BackgroundCells {
     return cell.started(gateway.find(job.id(), caller).orElseThrow().status());
   }
 
-  /** Cells that the caller has left to the workers and that have not succeeded, newest first. */
+  /** Lists the caller's queued, running and failed background cells, newest first. */
   List<CellProgress> list(Caller caller, Slug slug) {
     OutputGuard.Check check = guard.forViewer(caller);
     return LISTED.stream()
@@ -109,7 +109,7 @@ final class BackgroundCells {
     try {
       return JSON.writeValueAsString(query);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a query cannot be written", e);
+      throw new IllegalStateException("failed to serialize the background query", e);
     }
   }
 
@@ -117,7 +117,7 @@ final class BackgroundCells {
     try {
       return JSON.readValue(arguments, BackgroundQuery.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored query is not JSON", e);
+      throw new IllegalStateException("a stored background query is not valid JSON", e);
     }
   }
 }

@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Dashboards as reports show them: every chart with the query that the page would send. */
+/**
+ * Loads a dashboard's charts for a report, with the same queries that the dashboard page would
+ * send.
+ */
 public final class DashboardReports implements ChartSource {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String BETWEEN = "..";
@@ -45,8 +48,8 @@ public final class DashboardReports implements ChartSource {
   }
 
   /**
-   * The charts of a dashboard under the given filter values; other filters have their defaults.
-   * Relative dates are resolved once, so that the queries, the note and the link agree.
+   * Returns the charts of a dashboard with the given filter values; other filters use their
+   * defaults. Relative dates are resolved once, so that the queries, the note and the link agree.
    */
   public static ReportCharts charts(
       Caller caller,
@@ -69,7 +72,7 @@ public final class DashboardReports implements ChartSource {
         notes.add(
             Objects.requireNonNullElse(filter.title(), filter.name()) + ": " + text(filter, value));
       } else if (given.containsKey(filter.name())) {
-        // An empty value lifts the filter's default.
+        // An empty value overrides the filter's default with no restriction.
         parts = List.of("");
       }
       parts.forEach(part -> link.append("&f.").append(step(filter.name()) + "=" + step(part)));
@@ -101,7 +104,10 @@ public final class DashboardReports implements ChartSource {
         : bound;
   }
 
-  /** As {@code urlState.ts} of the web app writes them; empty if the value restricts nothing. */
+  /**
+   * Encodes a filter value as the web UI's {@code urlState.ts} does. Returns an empty list if the
+   * value is unrestricted.
+   */
   private static List<String> linkValues(Filter filter, FilterValue value) {
     if (filter.type() != FilterType.VALUES) {
       return value.min() == null && value.max() == null ? List.of() : List.of(text(filter, value));
@@ -128,7 +134,10 @@ public final class DashboardReports implements ChartSource {
         : Objects.toString(value.min(), "") + BETWEEN + Objects.toString(value.max(), "");
   }
 
-  /** {@code ORD,JFK}, or {@code 10..20} with either end left out. */
+  /**
+   * Parses a list such as {@code ORD,JFK}, or a range such as {@code 10..20} in which either bound
+   * is optional.
+   */
   private static FilterValue value(Filter filter, String text) {
     if (filter.type() == FilterType.VALUES) {
       List<Object> values = new ArrayList<>();

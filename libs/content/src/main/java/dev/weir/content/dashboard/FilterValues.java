@@ -22,21 +22,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a filter of a dashboard, set to a value, asks of the tables. Pure functions, but for
- * relative days, which are those of UTC.
+ * Converts dashboard filter values to table filters. Pure functions, except that relative dates use
+ * the current date in UTC.
  */
 public final class FilterValues {
-  /** A filter may be set to so many values at once. */
+  /** Maximum number of values selected in one filter. */
   static final int VALUES_MAX = 1_000;
 
-  /** A value may have so many characters. */
+  /** Maximum length of a value in characters. */
   static final int TEXT_MAX = 10_000;
 
   private static final DateTimeFormatter TIMES = DateTimeFormatter.ISO_DATE_TIME;
 
   private FilterValues() {}
 
-  /** What the filter is set to before a reader has touched it. */
+  /** Returns the filter's default value. */
   public static FilterValue initial(Filter filter) {
     FilterDefault initial = filter.initial();
     return initial == null
@@ -45,9 +45,9 @@ public final class FilterValues {
   }
 
   /**
-   * The restrictions, on every target of the filter; none when the value lifts it.
+   * Returns the table filters for all targets of the filter; empty if the value is unrestricted.
    *
-   * @throws WeirException BAD_REQUEST when the value does not fit the filter's type
+   * @throws WeirException BAD_REQUEST if the value does not match the filter's type
    */
   public static List<TableFilter> restrict(Filter filter, FilterValue value) {
     List<Condition> conditions =
@@ -75,13 +75,13 @@ public final class FilterValues {
 
   private static List<Condition> values(Filter filter, FilterValue value) {
     if (value.min() != null || value.max() != null) {
-      throw wrong(filter, "is set by 'values', not by 'min' and 'max'");
+      throw wrong(filter, "accepts 'values', not 'min' and 'max'");
     }
     if (value.values() == null || value.values().isEmpty()) {
       return List.of();
     }
     if (value.values().size() > VALUES_MAX) {
-      throw wrong(filter, "takes at most " + VALUES_MAX + " values");
+      throw wrong(filter, "accepts at most " + VALUES_MAX + " values");
     }
     List<@Nullable Object> scalars = new ArrayList<>();
     for (Object one : value.values()) {
@@ -106,7 +106,7 @@ public final class FilterValues {
         value.max() == null ? null : lastMoment(filter, value.max()));
   }
 
-  /** A day as the end means the whole of it, also of a column with times. */
+  /** Builds the upper bound. A date includes the whole day, even for a timestamp column. */
   private static Condition lastMoment(Filter filter, Object max) {
     Object time = time(filter, max);
     return time instanceof LocalDate day
@@ -122,35 +122,35 @@ public final class FilterValues {
     return switch (value) {
       case String text when text.length() <= TEXT_MAX -> text;
       case String ignored ->
-          throw wrong(filter, "takes values of at most " + TEXT_MAX + " characters");
+          throw wrong(filter, "accepts values of at most " + TEXT_MAX + " characters");
       case Integer number -> number.longValue();
       case Long number -> number;
       case Double number -> number;
       case BigInteger number -> new BigDecimal(number);
       case BigDecimal number -> number;
       case Boolean truth -> truth;
-      default -> throw wrong(filter, "takes texts, numbers and booleans, not lists or objects");
+      default -> throw wrong(filter, "accepts strings, numbers and booleans, not lists or objects");
     };
   }
 
   private static BigDecimal number(Filter filter, Object value) {
     Object scalar = scalar(filter, value);
     if (scalar instanceof Boolean) {
-      throw wrong(filter, "takes numbers");
+      throw wrong(filter, "accepts only numbers");
     }
     try {
       BigDecimal number = new BigDecimal(scalar.toString().trim());
-      // Beyond what any column holds; written out it would be a statement of megabytes.
+      // No column can hold such a number, and expanding it could produce megabytes of SQL.
       if (Math.abs((long) number.scale()) > 400 || number.precision() > 400) {
-        throw wrong(filter, "takes numbers of usual size");
+        throw wrong(filter, "accepts numbers with a precision and scale of at most 400");
       }
       return number;
     } catch (NumberFormatException e) {
-      throw wrong(filter, "takes numbers, not '" + abbreviate(scalar) + "'");
+      throw wrong(filter, "accepts numbers, not '" + abbreviate(scalar) + "'");
     }
   }
 
-  /** A LocalDate, LocalDateTime or OffsetDateTime. */
+  /** Parses a bound as a LocalDate, LocalDateTime or OffsetDateTime. */
   private static Object time(Filter filter, Object value) {
     String text = value instanceof String given ? given.trim().replace(' ', 'T') : "";
     Optional<LocalDate> relative = RelativeDay.parse(text, LocalDate.now(ZoneOffset.UTC));
@@ -163,13 +163,13 @@ public final class FilterValues {
       }
       return TIMES.parseBest(text, OffsetDateTime::from, LocalDateTime::from);
     } catch (DateTimeParseException e) {
-      throw wrong(filter, "takes days as 2001-12-31, not '" + abbreviate(value) + "'");
+      throw wrong(filter, "accepts dates such as 2001-12-31, not '" + abbreviate(value) + "'");
     }
   }
 
   private static void refuseValues(Filter filter, FilterValue value) {
     if (value.values() != null && !value.values().isEmpty()) {
-      throw wrong(filter, "is set by 'min' and 'max', not by 'values'");
+      throw wrong(filter, "accepts 'min' and 'max', not 'values'");
     }
   }
 

@@ -20,14 +20,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * An accepted dashboard, ready to answer for its charts: parts by name, each chart with its
- * statement. Immutable; made once for each version.
+ * A validated dashboard, indexed for serving chart requests. Immutable; created once per version.
  *
- * @param slug its name
- * @param spec as it was accepted
- * @param charts by name
- * @param filters by name
- * @param statements SQL by name of chart; a text has none
+ * @param charts charts by name
+ * @param filters filters by name
+ * @param statements SQL by chart name; text charts have no entry
  */
 public record LoadedDashboard(
     Slug slug,
@@ -36,16 +33,15 @@ public record LoadedDashboard(
     Map<String, Filter> filters,
     Map<String, String> statements) {
 
-  // It was checked when it was accepted; a newer version may have stored fields that this one
-  // lacks.
+  // Ignore unknown fields: the dashboard was already validated, possibly by a newer version.
   private static final ObjectMapper MAPPER = JsonMappers.LENIENT;
 
-  /** Reads a stored resource. */
+  /** Parses a stored resource. */
   public static LoadedDashboard parse(StoredContent stored) {
     return of(Slug.parse(stored.key().slug()), read(stored.resource()));
   }
 
-  /** The same of a dashboard that keeps the rules of its kind. */
+  /** Indexes a spec that has already passed schema validation. */
   public static LoadedDashboard of(Slug slug, DashboardSpec spec) {
     Map<String, String> queries =
         spec.queries().stream().collect(Collectors.toMap(NamedQuery::name, NamedQuery::sql));
@@ -68,19 +64,23 @@ public record LoadedDashboard(
     try {
       return MAPPER.readValue(json, Dashboard.class).getSpec();
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored dashboard cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored dashboard", e);
     }
   }
 
   /**
-   * @throws WeirException RESOURCE_NOT_FOUND with the nearest name
+   * Returns the chart with the given name.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, suggesting the closest name
    */
   public Chart chart(String name) {
     return part("chart", charts, name, ErrorCode.RESOURCE_NOT_FOUND);
   }
 
   /**
-   * @throws WeirException {@code code} with the nearest name
+   * Returns the filter with the given name.
+   *
+   * @throws WeirException with {@code code}, suggesting the closest name
    */
   public Filter filter(String name, ErrorCode code) {
     return part("filter", filters, name, code);
@@ -93,7 +93,7 @@ public record LoadedDashboard(
           code,
           "The dashboard '" + slug.text() + "' has no " + what + " '" + name + "'.",
           Suggestion.hint(name, parts.keySet())
-              .orElse("It has " + String.join(", ", parts.keySet()) + "."));
+              .orElse("Available names: " + String.join(", ", parts.keySet()) + "."));
     }
     return part;
   }

@@ -8,9 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Days that move with the calendar, in a date filter: {@code today}, {@code today-6d}, {@code
- * month} (its first day), {@code month-1m}, {@code year}. The web app reads them alike. Pure
- * functions.
+ * Parses relative dates in date filters: {@code today}, {@code today-6d}, {@code month} (its first
+ * day), {@code month-1m}, {@code year}. The web UI implements the same syntax. Pure functions.
  */
 final class RelativeDay {
   private static final Pattern TEXT =
@@ -18,7 +17,7 @@ final class RelativeDay {
 
   private RelativeDay() {}
 
-  /** The day that {@code text} means; empty when it is not relative. */
+  /** Resolves {@code text} to a date, or returns empty if it is not a relative date. */
   static Optional<LocalDate> parse(String text, LocalDate today) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches()) {
