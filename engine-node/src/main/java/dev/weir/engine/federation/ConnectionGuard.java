@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Refuses connections that would reach anything but a database: the files and classes of this
- * process through options of a driver, and the metadata services of clouds, which hand out keys to
- * whoever asks from a node. Private networks are where databases are, and are open. Pure.
+ * Rejects connection settings that could reach something other than a database: this process's
+ * files and classes (through driver properties), or cloud metadata services, which give credentials
+ * to any caller on the node. Private networks are allowed, because databases are usually there.
  */
 final class ConnectionGuard {
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
@@ -19,7 +19,7 @@ final class ConnectionGuard {
       Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,62}");
 
-  /** Names that mean something else in a query. */
+  /** Names that are reserved because they have another meaning in queries. */
   private static final Set<String> TAKEN =
       Set.of(
           "default",
@@ -31,7 +31,7 @@ final class ConnectionGuard {
           "temp",
           "weir");
 
-  /** Beside all link-local addresses, where most of them are. */
+  /** Cloud metadata services outside the link-local ranges, which are blocked entirely. */
   private static final List<InetAddress> METADATA =
       List.of(
           InetAddress.ofLiteral("100.100.100.200"),
@@ -43,39 +43,42 @@ final class ConnectionGuard {
   private ConnectionGuard() {}
 
   /**
-   * Looks at everything that is written in the settings.
+   * Validates the settings without any network access.
    *
    * @throws WeirException INVALID_RESOURCE
    */
   static void check(ConnectionSettings settings) {
     if (!NAME.matcher(settings.name()).matches() || TAKEN.contains(settings.name())) {
       throw refusal(
-          "a connection cannot be called " + settings.name(),
-          "Its name has small letters, digits and _, begins with a letter, and is none that queries"
-              + " use for something else.");
+          "invalid connection name " + settings.name(),
+          "Use lower-case letters, digits and _, start with a letter, and avoid "
+              + "reserved names such as default, main and system.");
     }
     if (settings.type() == null || settings.host() == null || settings.database() == null) {
-      throw refusal("a connection needs type, host and database", "Add what is missing.");
+      throw refusal("a connection needs type, host and database", "Add the missing fields.");
     }
     if (!HOST.matcher(settings.host()).matches() && !ADDRESS_6.matcher(settings.host()).matches()) {
       throw refusal(
-          "'" + settings.host() + "' is no host", "Write a name or an address, and port apart.");
+          "'" + settings.host() + "' is not a valid host",
+          "Specify a host name or an IP address, and put the port in the port field.");
     }
     if (settings.connectionsMax() < 1 || settings.rowsMax() < 1 || settings.timeoutSeconds() < 1) {
-      throw refusal("a limit of a connection is less than 1", "Leave it out for the usual one.");
+      throw refusal(
+          "connectionsMax, rowsMax and timeoutSeconds must be at least 1",
+          "Omit a limit to use its default.");
     }
     Set<String> known = settings.type().dialect().properties();
     for (String property : new TreeSet<>(settings.properties().keySet())) {
       if (!known.contains(property)) {
         throw refusal(
-            "the driver's property " + property + " is not open to connections",
-            "Open are " + String.join(", ", new TreeSet<>(known)) + ".");
+            "the driver property " + property + " is not allowed",
+            "Allowed properties: " + String.join(", ", new TreeSet<>(known)) + ".");
       }
     }
   }
 
   /**
-   * Looks at what a host name leads to.
+   * Validates an address that the host name resolves to.
    *
    * @throws WeirException PERMISSION_DENIED
    */
@@ -86,8 +89,9 @@ final class ConnectionGuard {
         || METADATA.contains(address)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "connections may not go to " + host + ": no database is at such an address",
-          "Addresses of metadata services, link-local and multicast ones are closed.");
+          "connections to " + host + " are not allowed: its address is blocked",
+          "Use the address of a database. Cloud metadata, link-local and multicast "
+              + "addresses are blocked.");
     }
   }
 

@@ -15,20 +15,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a database outside is reached. It names the secret with user and password and never holds
- * them, so it may be stored and shown.
+ * The settings of a connection to an external database. They name the secret that holds the
+ * credentials but never contain them, so they are safe to store and display.
  *
- * @param name first part of the names of its tables
- * @param port null: the usual one
- * @param database in that server
- * @param secret with the keys {@code username} and {@code password}, perhaps {@code ca.crt}; null:
- *     the server wants none
- * @param properties of the driver
- * @param schemas whose tables are there; empty: all
- * @param connectionsMax that each node opens at once
- * @param requireTls whether to refuse a server without TLS
- * @param rowsMax that one query may read of one table, after what the database has filtered
- * @param timeoutSeconds for one query of the database
+ * @param name the first part of the qualified names of its tables
+ * @param port null for the default port
+ * @param database the database on the server
+ * @param secret the name of a secret with the keys {@code username}, {@code password} and
+ *     optionally {@code ca.crt}; null if the server needs no credentials
+ * @param properties JDBC driver properties
+ * @param schemas the schemas to expose; empty for all
+ * @param connectionsMax the maximum number of concurrent connections per node
+ * @param requireTls whether to reject a server without TLS
+ * @param rowsMax the maximum number of rows that one query may read from one table, after filter
+ *     pushdown
+ * @param timeoutSeconds the timeout of one query on the database
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ConnectionSettings(
@@ -58,7 +59,7 @@ public record ConnectionSettings(
   }
 
   /**
-   * Reads what {@code CREATE CONNECTION} is given.
+   * Parses and validates the JSON settings of {@code CREATE CONNECTION}.
    *
    * @throws WeirException INVALID_RESOURCE
    */
@@ -66,7 +67,7 @@ public record ConnectionSettings(
     try {
       JsonNode given = JSON.readTree(json);
       if (!(given instanceof ObjectNode fields)) {
-        throw invalid("the settings of a connection are a JSON object", null);
+        throw invalid("the connection settings must be a JSON object", null);
       }
       ObjectNode all = DEFAULTS.deepCopy();
       all.setAll(fields);
@@ -92,7 +93,7 @@ public record ConnectionSettings(
         : "they are not valid JSON";
   }
 
-  /** What {@link #parse} reads. */
+  /** Serializes the settings in the format that {@link #parse} reads. */
   public String toJson() {
     try {
       return JSON.writeValueAsString(this);

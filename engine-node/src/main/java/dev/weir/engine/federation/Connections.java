@@ -15,24 +15,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of all connections, in the object store, where every node finds them. They are no
- * part of the catalog, which users with the right to create may write to. Thread-safe.
+ * Stores connection settings in the object store, where all nodes can read them. They are not in
+ * the catalog, because users with the CREATE privilege can write to it. Thread-safe.
  */
 public final class Connections {
   private static final String FOLDER = "connections/";
   private static final String END = ".json";
 
-  /** In all: each is a secret and a database that somebody has to care for. */
+  /** Maximum number of connections that are listed. */
   private static final int MAX = 1_000;
 
   private final ObjectStore store;
 
-  /** Keeps them in {@code store}. */
   public Connections(ObjectStore store) {
     this.store = store;
   }
 
-  /** The connection of that name. */
+  /** Returns the connection with the given name, if it exists. */
   public Optional<ConnectionSettings> find(String name) {
     try (InputStream in = store.open(FOLDER + name + END, 0)) {
       String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -44,20 +43,20 @@ public final class Connections {
     }
   }
 
-  /** As {@link #find}; fails with RESOURCE_NOT_FOUND. */
+  /** Like {@link #find}, but throws RESOURCE_NOT_FOUND if the connection does not exist. */
   public ConnectionSettings require(String name) {
     return find(name).orElseThrow(() -> unknown(name));
   }
 
-  /** The failure of who names a connection that is not there. */
+  /** Returns the error for a connection that does not exist. */
   public static WeirException unknown(String name) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
         "there is no connection " + name,
-        "SHOW CONNECTIONS lists them.");
+        "Run SHOW CONNECTIONS to list the connections.");
   }
 
-  /** All of them, by name. */
+  /** Returns all connections, ordered by name. */
   public List<ConnectionSettings> list() {
     List<ConnectionSettings> all = new ArrayList<>();
     try {
@@ -73,7 +72,7 @@ public final class Connections {
     }
   }
 
-  /** Adds a connection, or replaces the one of that name. */
+  /** Creates or replaces a connection. */
   public void put(ConnectionSettings settings) {
     try {
       var unused =
@@ -86,7 +85,6 @@ public final class Connections {
     }
   }
 
-  /** Forgets a connection. */
   public void delete(String name) {
     try {
       store.delete(List.of(FOLDER + name + END));

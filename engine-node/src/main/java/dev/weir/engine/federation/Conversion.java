@@ -1,14 +1,17 @@
 package dev.weir.engine.federation;
 
-/** A conversion of fetched values that Weir does itself, so that it can warn of a loss. */
+/**
+ * A conversion of fetched values that Weir performs itself, so that it can warn about data loss.
+ */
 public enum Conversion {
   NONE,
-  /** The text of an exact number becomes the nearest double. */
+  /** An exact number, fetched as a string, is rounded to the nearest double. */
   ROUND_TO_DOUBLE,
   /**
-   * The text of a date or timestamp, or the epoch seconds of an instant; empty for an invalid date.
+   * A date or timestamp is fetched as a string, and an instant as epoch seconds. An empty string
+   * marks an invalid date, which becomes NULL.
    */
   INVALID_DATE_TO_NULL,
-  /** A JSON array whose number of dimensions can differ from value to value. */
+  /** A JSON array whose number of dimensions may vary between values. */
   VARIABLE_DIMENSIONS
 }

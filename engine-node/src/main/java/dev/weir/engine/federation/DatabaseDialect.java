@@ -21,13 +21,14 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one kind of database is reached and asked. The SQL engine gets what {@link #read} selects and
- * {@link #value} makes of it, and filters it once more. Stateless.
+ * Connects to and queries one type of external database. DuckDB receives the expressions that
+ * {@link #read} selects, converted by {@link #value}, and applies the filter again. Implementations
+ * are stateless.
  */
 interface DatabaseDialect {
   int DECIMAL_DIGITS_MAX = 38;
 
-  /** How a column is compared with values. */
+  /** The kind of comparison in a pushed-down predicate. */
   enum Comparison {
     EQUAL,
     LESS,
@@ -39,78 +40,89 @@ interface DatabaseDialect {
     }
   }
 
-  /** The port when a connection names none. */
+  /** Returns the default port. */
   int port(boolean tls);
 
-  /** Properties of the driver that a connection may set: none that reaches files or classes. */
+  /**
+   * Returns the driver properties that a connection may set. None of them gives access to files or
+   * classes.
+   */
   Set<String> properties();
 
   /**
-   * Opens a connection that may only read.
+   * Opens a read-only connection.
    *
-   * @param address of the server, {@code host:port}
-   * @param properties that the connection sets, with user and password
-   * @param authority a file with the certificates that the server has to prove itself by
+   * @param address the server as {@code host:port}
+   * @param properties the connection's driver properties, including user and password
+   * @param authority a file with the CA certificates used to verify the server; null to skip
+   *     verification
    */
   Connection open(
       ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
       throws SQLException;
 
   /**
-   * A query for all columns of all tables that the user may read: schema, table, column, type,
-   * precision and scale or null, and comment; in their order.
+   * Returns a query that lists the readable columns, in table order. Its result columns are schema,
+   * table, column, type, precision (nullable), scale (nullable) and comment.
    *
-   * @param only the one table of interest; null: all
+   * @param only the table to describe; null for all tables
    */
   OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only);
 
-  /** The scale of a column, for which {@link #columns} returned {@code declared}. */
+  /** Returns the actual scale of a column for which {@link #columns} reported {@code declared}. */
   default int scale(OutsideSession session, String type, int declared) throws SQLException {
     return declared;
   }
 
   /**
-   * The type that values of a column get.
+   * Maps a source type to an Iceberg type.
    *
-   * @param type as {@link #columns} names it
-   * @param id for what is inside of the type
+   * @param type the type name as reported by {@link #columns}
+   * @param id the field ID to use for a nested element
    */
   Type type(String type, int precision, int scale, int id);
 
-  /** An identifier, whatever is in it. */
+  /** Quotes an identifier, escaping any special characters. */
   String quote(String name);
 
-  /** What is selected of a column. */
+  /** Returns the SQL expression that reads a column as its mapped type. */
   String read(OutsideColumn column);
 
   /**
-   * What is compared in place of a column, so that no row is missing that the SQL engine would
-   * find: it compares texts by their bytes. More rows may come. Null when there is no such thing.
+   * Returns the SQL expression to compare in a pushed-down predicate, or null if the predicate
+   * cannot be pushed down. The predicate may match extra rows, but must match every row that DuckDB
+   * would; DuckDB's string comparison is binary.
    */
   @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values);
 
-  /** The SQL for a value that {@link #compared} is compared with. It has one question mark. */
+  /**
+   * Returns the SQL for a value that is compared with {@link #compared}. It contains exactly one
+   * parameter marker.
+   */
   default String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
     return "?";
   }
 
-  /** A wider condition that lets the database use an index which {@link #compared} cannot use. */
+  /** Returns a wider predicate that can use an index when {@link #compared} cannot, or null. */
   default @Nullable OutsideQuery indexRange(
       OutsideColumn column, Comparison how, Collection<?> values) {
     return null;
   }
 
-  /** How the values that {@link #fetched} selects become those of the column's type. */
+  /** Returns the conversion from the values that {@link #fetched} selects to the column's type. */
   default Conversion conversion(OutsideColumn column) {
     return Conversion.NONE;
   }
 
-  /** The select item for a column: {@link #read}, unless its conversion needs the original. */
+  /**
+   * Returns the select item for a column: {@link #read}, unless its conversion needs the original
+   * value.
+   */
   default String fetched(OutsideColumn column) {
     return read(column);
   }
 
-  /** Asks for rows. They end with the session. */
+  /** Runs a query. The rows are valid until the session is closed. */
   default OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
     ResultSet rows = session.query(query);
     return new OutsideRows() {
@@ -126,7 +138,7 @@ interface DatabaseDialect {
     };
   }
 
-  /** A value of Iceberg's as the driver takes it. */
+  /** Converts an Iceberg literal to a JDBC parameter. */
   default Object parameter(Object value, Type type) {
     return switch (type.typeId()) {
       case STRING -> value.toString();
@@ -142,7 +154,7 @@ interface DatabaseDialect {
     };
   }
 
-  /** A value of a row as the SQL engine takes it. */
+  /** Reads a value of the current row in the form that DuckDB accepts. */
   default @Nullable Object value(ResultSet rows, int index, Type type) throws SQLException {
     Object value =
         switch (type.typeId()) {
@@ -170,19 +182,19 @@ interface DatabaseDialect {
     };
   }
 
-  /** The type for a declared precision and scale. */
+  /** Returns DECIMAL with the given precision and scale, or DOUBLE if the precision exceeds 38. */
   static Type decimal(int precision, int scale) {
     return precision <= DECIMAL_DIGITS_MAX
         ? Types.DecimalType.of(precision, scale)
         : Types.DoubleType.get();
   }
 
-  /** Whether values of a type are points in time, and not what a clock shows. */
+  /** Returns whether the type is a timestamp with time zone. */
   static boolean isInstant(Type type) {
     return type instanceof Types.TimestampType timestamp && timestamp.shouldAdjustToUTC();
   }
 
-  /** The state of a failure as PostgreSQL would give it; empty when there is none. */
+  /** Returns the failure's SQLSTATE, normalized to PostgreSQL's codes; empty if it has none. */
   default String state(SQLException failure) {
     return failure.getSQLState() == null ? "" : failure.getSQLState();
   }

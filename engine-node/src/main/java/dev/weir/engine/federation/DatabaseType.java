@@ -3,11 +3,11 @@ package dev.weir.engine.federation;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.sql.SQLException;
 
-/** What kind of database a connection leads to. */
+/** The type of an external database. */
 public enum DatabaseType {
   @JsonProperty("PostgreSQL")
   POSTGRESQL("PostgreSQL", new PostgresDialect()),
-  /** And MariaDB. */
+  /** MySQL or MariaDB. */
   @JsonProperty("MySQL")
   MYSQL("MySQL", new MySqlDialect()),
   @JsonProperty("Trino")
@@ -21,17 +21,17 @@ public enum DatabaseType {
     this.dialect = dialect;
   }
 
-  /** As people write it. */
+  /** Returns the name used in connection settings. */
   public String text() {
     return text;
   }
 
-  /** Asks a database of this type for rows. They end with the session. */
+  /** Runs a query on a database of this type. The rows are valid until the session is closed. */
   public OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
     return dialect.rows(session, query);
   }
 
-  /** How the fetched values of a column become those of its type. */
+  /** Returns the conversion from a column's fetched values to its type. */
   public Conversion conversion(OutsideColumn column) {
     return dialect.conversion(column);
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
 
-/** MySQL and MariaDB. What others call a schema is a database there. */
+/** The dialect for MySQL and MariaDB, where a database takes the role of a schema. */
 final class MySqlDialect implements DatabaseDialect {
   private static final int BITS_OF_LONG = 63;
   private static final int MICROS_DIGITS = 6;
@@ -32,7 +32,10 @@ final class MySqlDialect implements DatabaseDialect {
   /** Exceeds the offset of every time zone. */
   private static final Duration OFFSET_MAX = Duration.ofDays(1);
 
-  /** A type, whether it is unsigned, and the character set of a text. */
+  /**
+   * Lists columns. The type name has a suffix for unsigned numbers and for the character set of
+   * strings.
+   */
   private static final String COLUMNS =
       """
       SELECT table_schema, table_name, column_name,
@@ -47,9 +50,10 @@ final class MySqlDialect implements DatabaseDialect {
   private static final String ORDER = " ORDER BY table_schema, table_name, ordinal_position";
 
   /**
-   * Without modes texts are quoted in one way and no value is an error. The server ends a
-   * connection that reads nothing for {@code net_write_timeout} seconds, 60 when not set. The time
-   * zone stays the server's, because views compute dates with it.
+   * An empty {@code sql_mode} makes string quoting predictable and keeps invalid values from
+   * raising errors. The server drops a connection that reads nothing for {@code net_write_timeout}
+   * seconds (default 60). The session keeps the server's time zone, because views compute dates
+   * with it.
    */
   private static final String SESSION = "sql_mode='',net_write_timeout=600";
 
@@ -69,10 +73,11 @@ final class MySqlDialect implements DatabaseDialect {
       throws SQLException {
     properties.setProperty(
         "connectTimeout", Integer.toString(OutsideDatabases.CONNECT_SECONDS * 1_000));
-    // A server can ask the driver for files of this machine, and send it to another server.
+    // A malicious server could otherwise request local files from the driver or redirect it to
+    // another server.
     properties.setProperty("allowLocalInfile", "false");
     properties.setProperty("permitRedirect", "false");
-    properties.setProperty("jdbcCompliantTruncation", "false"); // it would set a mode
+    properties.setProperty("jdbcCompliantTruncation", "false"); // it would change sql_mode
     properties.setProperty("tinyInt1isBit", "false");
     properties.setProperty("yearIsDateType", "false");
     properties.setProperty("forceConnectionTimeZoneToSession", "false");
@@ -85,14 +90,15 @@ final class MySqlDialect implements DatabaseDialect {
       properties.setProperty("sslMode", "trust");
     } else {
       properties.setProperty("sslMode", "disable");
-      properties.setProperty("allowPublicKeyRetrieval", "true"); // for passwords of MySQL 8
+      properties.setProperty(
+          "allowPublicKeyRetrieval", "true"); // needed for MySQL 8 password authentication
     }
     Configuration server = Configuration.parse("jdbc:mariadb://" + address + "/", properties);
-    // Not in the URL, where a name could bring options of its own.
+    // The database name is not put in the URL, where it could inject options.
     return Driver.connect(server.toBuilder().database(settings.database()).build());
   }
 
-  /** Of the database that the connection names, unless it names schemas. */
+  /** Covers only the connection's database, unless the connection lists schemas. */
   @Override
   public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
     if (only != null) {
@@ -144,15 +150,16 @@ final class MySqlDialect implements DatabaseDialect {
   public String read(OutsideColumn column) {
     String name = quote(column.name());
     return switch (word(column.source())) {
-      // As they are, floats come with six digits.
+      // Without widening to DOUBLE, the server returns only six digits.
       case "float" -> number(name, "0e0");
       case "decimal" -> column.type().typeId() == Type.TypeID.DOUBLE ? number(name, "0e0") : name;
       case "bit" -> column.type().typeId() == Type.TypeID.BOOLEAN ? name : number(name, "0");
-      // There are days that no calendar has, such as 2024-00-00.
+      // MySQL allows invalid dates such as 2024-00-00.
       case "date", "datetime" ->
           "IF(DAYOFMONTH(%1$s) BETWEEN 1 AND DAYOFMONTH(LAST_DAY(%1$s)), %1$s, NULL)"
               .formatted(name);
-      // Local times are ambiguous when daylight saving time ends. 0 is 0000-00-00.
+      // Read epoch seconds, because local times are ambiguous when daylight saving time ends. 0
+      // means 0000-00-00.
       case "timestamp" -> "NULLIF(UNIX_TIMESTAMP(" + name + "), 0)";
       case "geometry",
           "point",
@@ -206,15 +213,19 @@ final class MySqlDialect implements DatabaseDialect {
   @Override
   public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
     return switch (column.type().typeId()) {
-      // Most collations find more than the same bytes, never less.
+      // For equality and prefixes, a collation matches a superset of what binary comparison
+      // matches.
       case STRING ->
           how.isOrder()
               ? "CAST(CONVERT(" + read(column) + " USING utf8mb4) AS BINARY)"
               : values.stream().allMatch(value -> has(charset(column), value.toString()))
                   ? read(column)
                   : "CONVERT(" + read(column) + " USING utf8mb4)";
-      case UUID -> how == Comparison.EQUAL ? read(column) : null; // ordered otherwise
-      // A year would be compared with 70 as with 1970.
+      case UUID ->
+          how == Comparison.EQUAL
+              ? read(column)
+              : null; // UUIDs sort differently in the database. A YEAR is converted to a number, or
+                      // 70 would be compared as 1970.
       case INTEGER ->
           column.source().equals("year") ? number(quote(column.name()), "0") : read(column);
       case FLOAT, DATE -> quote(column.name());
@@ -224,7 +235,7 @@ final class MySqlDialect implements DatabaseDialect {
     };
   }
 
-  /** Bounds in local time, wide enough for any time zone of the session. */
+  /** Returns bounds in local time, wide enough for any session time zone. */
   @Override
   public @Nullable OutsideQuery indexRange(
       OutsideColumn column, Comparison how, Collection<?> values) {
@@ -249,7 +260,10 @@ final class MySqlDialect implements DatabaseDialect {
     return LocalDateTime.ofInstant(Instant.EPOCH.plus(micros, ChronoUnit.MICROS), ZoneOffset.UTC);
   }
 
-  /** Whether a character set surely has all letters; with others a comparison is an error. */
+  /**
+   * Returns whether the character set can certainly encode the string. If it cannot, the comparison
+   * fails in MySQL.
+   */
   private static boolean has(String charset, String text) {
     return switch (charset) {
       case "", "utf8mb4" -> true;
@@ -259,13 +273,14 @@ final class MySqlDialect implements DatabaseDialect {
     };
   }
 
-  /** An instant is compared and read as seconds since the epoch. */
+  /** Passes instants as epoch seconds, the form in which they are read and compared. */
   @Override
   public Object parameter(Object value, Type type) {
     Object parameter = DatabaseDialect.super.parameter(value, type);
     return switch (parameter) {
       case OffsetDateTime _ -> BigDecimal.valueOf((Long) value, MICROS_DIGITS);
-      case Float real -> real.doubleValue(); // 0.1 would be a decimal there, which no float equals
+      case Float real ->
+          real.doubleValue(); // MySQL would parse 0.1 as a decimal, which equals no float
       default -> parameter;
     };
   }
@@ -273,8 +288,8 @@ final class MySqlDialect implements DatabaseDialect {
   @Override
   public String state(SQLException failure) {
     return switch (failure.getErrorCode()) {
-      case 1044, 1142, 1143 -> "42501"; // denied: a database, a table, a column
-      case 1317, 1969, 3024 -> "57014"; // interrupted, and two limits of time
+      case 1044, 1142, 1143 -> "42501"; // access denied to a database, table or column
+      case 1317, 1969, 3024 -> "57014"; // query interrupted or timed out
       default -> DatabaseDialect.super.state(failure);
     };
   }

@@ -11,18 +11,20 @@ import java.net.HttpURLConnection;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Trino's driver, restricted to the host of the connection. Each response names the next URI, and
- * the driver would send the password there, or call an address that {@link ConnectionGuard} closes.
+ * The Trino JDBC driver, restricted to the connection's host. Each response specifies the next URI;
+ * an unrestricted driver would send the password there, or call an address that {@link
+ * ConnectionGuard} blocks.
  *
- * <p>For that reason it does not offer the spooling protocol, whose segments are on other hosts.
- * The server then returns all rows itself.
+ * <p>For the same reason the spooling protocol is disabled, because its segments are on other
+ * hosts. The server then returns all rows itself.
  */
 final class OneServerTrinoDriver extends NonRegisteringTrinoDriver {
   private static final String SPOOLING_HEADER = "X-Trino-Query-Data-Encoding";
 
   /**
-   * Called twice for a connection: for statements and for segments. Only a statement goes to the
-   * configured host for certain, so only its POST sets the host, and every segment is refused.
+   * Called twice per connection: for the statement client and for the segment client. Only a
+   * statement's POST is certain to go to the configured host, so only it sets the allowed host, and
+   * all segment requests are rejected.
    */
   @Override
   protected Call.Factory wrapClient(OkHttpClient client) {
@@ -44,14 +46,16 @@ final class OneServerTrinoDriver extends NonRegisteringTrinoDriver {
         .build();
   }
 
-  /** An answer, because the driver tries again for minutes when there is none. */
+  /** Returns a 403 response. After an exception, the driver would retry for minutes. */
   private static Response refusal(Request request, String host) {
     return new Response.Builder()
         .request(request)
         .protocol(Protocol.HTTP_1_1)
         .code(HttpURLConnection.HTTP_FORBIDDEN)
         .message("Forbidden")
-        .body(ResponseBody.create("Weir does not go on to another host: " + host, null))
+        .body(
+            ResponseBody.create(
+                "Weir does not follow a Trino response to another host: " + host, null))
         .build();
   }
 }

@@ -15,29 +15,28 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database outside has.
+ * The tables of an external database.
  *
- * @param server what it says that it is
- * @param tables by their names there
+ * @param server the product name and version that the server reports
+ * @param tables the tables by their names in that database
  */
 public record OutsideCatalog(String server, Map<TableName, TableColumns> tables) {
-  /** More would make the catalog hard to use; the connection can name schemas. */
+  /**
+   * More tables would make the catalog hard to use. A connection can be restricted to some schemas
+   * instead.
+   */
   static final int TABLES_MAX = 2_000;
 
-  /**
-   * A table's name there.
-   *
-   * @param schema that it is in
-   */
+  /** The name of a table in the external database. */
   public record TableName(String schema, String table) {
-    /** The name of a table of the catalog in its database. */
+    /** Returns the external name of a table in Weir's catalog. */
     public static TableName of(ResolvedOutsideTable table) {
       return new TableName(table.outsideSchema(), table.name().name());
     }
   }
 
   /**
-   * Refuses what is too much for the catalog.
+   * Checks that the number of tables is within the limit.
    *
    * @throws WeirException INVALID_RESOURCE
    */
@@ -50,17 +49,20 @@ public record OutsideCatalog(String server, Map<TableName, TableColumns> tables)
               + " has more than "
               + TABLES_MAX
               + " tables that its user may read",
-          "Name the schemas that are wanted, or give the user fewer rights.");
+          "List only the schemas you need in the connection, or grant the database user"
+              + " fewer privileges.");
     }
   }
 
-  /** Asks for all tables that the user of the connection may read, at most one more than may be. */
+  /**
+   * Reads the tables that the connection's user can access, stopping at one more than the limit.
+   */
   public static OutsideCatalog read(ConnectionSettings settings, OutsideSession session)
       throws SQLException {
     return new OutsideCatalog(session.version(), readTables(settings, session, null));
   }
 
-  /** The current columns of one table; empty if it no longer exists or may not be read. */
+  /** Returns the current columns of a table; empty if it no longer exists or is not readable. */
   public static Optional<TableColumns> findColumns(
       ConnectionSettings settings, OutsideSession session, TableName table) throws SQLException {
     return Optional.ofNullable(readTables(settings, session, table).get(table));
@@ -79,7 +81,7 @@ public record OutsideCatalog(String server, Map<TableName, TableColumns> tables)
         continue;
       }
       List<NestedField> fields = columns.computeIfAbsent(name, unseen -> new ArrayList<>());
-      // Two ids each: a list has one for what is in it.
+      // Each column gets two field IDs, because a list needs one for its element.
       int id = 2 * fields.size() + 1;
       String type = rows.getString(4).replaceAll("\\R", " ");
       types.computeIfAbsent(name, unseen -> new ArrayList<>()).add(type);
@@ -88,7 +90,8 @@ public record OutsideCatalog(String server, Map<TableName, TableColumns> tables)
           NestedField.builder()
               .withId(id)
               .withName(rows.getString(3))
-              // Whatever it says today: a condition that rules out NULL must hold tomorrow, too.
+              // Always nullable: the source may drop NOT NULL later, and IS NULL filters must stay
+              // correct.
               .isOptional(true)
               .ofType(dialect.type(type, rows.getInt(5), scale, id + 1))
               .withDoc(rows.getString(7))

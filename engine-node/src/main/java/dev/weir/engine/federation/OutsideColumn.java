@@ -10,13 +10,13 @@ import org.apache.iceberg.types.Types.NestedField;
 /**
  * A column of an external table.
  *
- * @param name in the database
- * @param type that its values get in the SQL engine
- * @param source its type as the database names it; empty when that is not known
+ * @param name the name in the external database
+ * @param type the type of its values in Weir
+ * @param source the type name in the external database; empty if unknown
  */
 public record OutsideColumn(String name, Type type, String source) {
 
-  /** All columns of a table, by the ids of their fields. */
+  /** Returns all columns of a table by field ID. */
   public static Map<Integer, OutsideColumn> of(ResolvedOutsideTable table) {
     List<NestedField> fields = table.schema().columns();
     List<String> types = table.outsideTypes();
@@ -30,7 +30,7 @@ public record OutsideColumn(String name, Type type, String source) {
     return columns;
   }
 
-  /** The type of the column, or of the innermost elements of a list. */
+  /** Returns the column's type or, for a list, its innermost element type. */
   public Type elementType() {
     Type element = type;
     while (element.isListType()) {

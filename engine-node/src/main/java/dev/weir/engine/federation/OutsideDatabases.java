@@ -23,11 +23,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Asks databases outside. Each call has a thread and a connection of its own, so that whoever waits
- * for a database that hangs can stop waiting; a connection has only so many of them. Thread-safe.
+ * Runs calls against external databases. Each call has its own thread and JDBC connection, so that
+ * the caller can stop waiting for an unresponsive database. Concurrent calls are limited per
+ * connection. Thread-safe.
  */
 public final class OutsideDatabases {
-  /** For the way to a server and its greeting. */
+  /** Timeout for the TCP connection and the handshake. */
   static final int CONNECT_SECONDS = 10;
 
   private final SecretFolder secrets;
@@ -35,31 +36,30 @@ public final class OutsideDatabases {
   private final Executor threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("outside-", 0).factory());
 
-  /** Connections that may be open at once. */
+  /** Limits the number of concurrently open JDBC connections. */
   private record Places(int max, Semaphore free) {}
 
-  /** What is done with a connection. */
+  /** An operation on an open session. */
   @FunctionalInterface
   public interface Work<T> {
-    /** Called by a thread of its own. */
+    /** Called on a dedicated thread. */
     T run(OutsideSession session) throws SQLException;
   }
 
   /**
-   * @param secrets with the users and passwords that connections name
+   * @param secrets the directory of the secrets that connections refer to
    */
   public OutsideDatabases(Path secrets) {
     this.secrets = new SecretFolder(secrets);
   }
 
   /**
-   * Does {@code work} with a new connection.
+   * Runs {@code work} on a new JDBC connection.
    *
-   * @param deadline after which nobody waits any more; the connection's own limit may be earlier
-   * @param late what is done with a result that comes when nobody waits any more
-   * @throws WeirException UNAVAILABLE with the reason, DEADLINE_EXCEEDED, CANCELLED when the thread
-   *     is interrupted, TABLE_NOT_FOUND, COLUMN_NOT_FOUND, PERMISSION_DENIED, and what the work
-   *     throws
+   * @param deadline when to stop waiting; the connection's own timeout may expire earlier
+   * @param late disposes of a result that arrives after the caller has stopped waiting
+   * @throws WeirException UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED if the thread is interrupted,
+   *     TABLE_NOT_FOUND, COLUMN_NOT_FOUND, PERMISSION_DENIED, or any error that {@code work} throws
    */
   public <T> T call(ConnectionSettings settings, Instant deadline, Work<T> work, Consumer<T> late) {
     long millis =
@@ -88,7 +88,7 @@ public final class OutsideDatabases {
           ? coded
           : new WeirException(
               ErrorCode.INTERNAL,
-              "reading over the connection " + settings.name() + " failed inside of Weir",
+              "internal error while reading from the connection " + settings.name(),
               null,
               e);
     } catch (TimeoutException e) {
@@ -96,7 +96,8 @@ public final class OutsideDatabases {
       throw OutsideFailures.late(settings, millis);
     } catch (InterruptedException e) {
       leave(session, answer, late);
-      throw new WeirException(ErrorCode.CANCELLED, "reading was interrupted", null, e);
+      throw new WeirException(
+          ErrorCode.CANCELLED, "reading from the external database was interrupted", null, e);
     }
   }
 
@@ -162,26 +163,32 @@ public final class OutsideDatabases {
                         + settings.name()
                         + " has no "
                         + key
-                        + " here",
-                    "on a laptop write it into the file "
+                        + " on this node",
+                    "In standalone mode, write it to the file secrets/"
                         + secret
                         + "/"
                         + key
-                        + " of the folder secrets in the data folder; in a cluster it comes from"
-                        + " the Secret within two minutes."));
+                        + " in the data directory. In a cluster, it is read from the Secret "
+                        + "within two minutes."));
   }
 
-  /** A secret that says whose it is goes to nobody else, whatever has become of the settings. */
+  /**
+   * A secret that lists its hosts is never sent to any other host, even if the settings are
+   * changed.
+   */
   private static void requireOwnHost(ConnectionSettings settings, List<String> hosts) {
     if (!hosts.isEmpty() && hosts.stream().noneMatch(settings.host()::equalsIgnoreCase)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "the secret of the connection " + settings.name() + " is for another host",
-          "Change its key host together with the connection.");
+          "Update the secret's host key to match the connection's host.");
     }
   }
 
-  /** Drivers ask for the address again, and get the same answer: the JVM remembers it. */
+  /**
+   * Checks every address of the host. The driver's own lookup returns the same addresses from the
+   * JVM's DNS cache.
+   */
   private static void requireOpen(String host) {
     try {
       for (InetAddress address : InetAddress.getAllByName(host)) {
@@ -190,8 +197,8 @@ public final class OutsideDatabases {
     } catch (UnknownHostException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "there is no host " + host,
-          "Check the name, and whether this machine can look it up.");
+          "cannot resolve the host " + host,
+          "Check the host name and the DNS configuration of this node.");
     }
   }
 }

@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What failures of databases outside mean. Neither user nor password is ever in them, nor in a
- * cause: a log would print it. Pure.
+ * Translates failures of external databases to Weir errors. The user name and password are
+ * redacted, and no cause is attached, because logs would print it.
  */
 final class OutsideFailures {
   private OutsideFailures() {}
 
   /**
-   * By the states that SQL gives failures.
+   * Translates a failure by its SQLSTATE.
    *
-   * @param properties with what must not be told
+   * @param properties contains the user name and password to redact
    */
   static WeirException of(ConnectionSettings settings, SQLException e, Properties properties) {
     String state = settings.type().dialect().state(e);
@@ -27,8 +27,8 @@ final class OutsideFailures {
     if (state.startsWith("28")) {
       return failure(
           ErrorCode.UNAVAILABLE,
-          database + " refuses the user or the password: " + text,
-          "Correct the secret " + settings.secret() + "; it is read each time.");
+          database + " rejected the user name or password: " + text,
+          "Correct the secret " + settings.secret() + "; it is reread for every query.");
     }
     if (state.startsWith("22")) {
       return failure(
@@ -40,52 +40,54 @@ final class OutsideFailures {
       case "42P01", "42S02", "3F000" ->
           failure(
               ErrorCode.TABLE_NOT_FOUND,
-              "the table is gone from " + database + ": " + text,
-              "Apply the Connection again, so that the catalog has what is there now.");
+              "the table no longer exists in " + database + ": " + text,
+              "Apply the Connection again to refresh the catalog.");
       case "42703", "42S22" ->
           failure(
               ErrorCode.COLUMN_NOT_FOUND,
-              "a column is gone from " + database + ": " + text,
-              "Apply the Connection again, so that the catalog has what is there now.");
+              "a column no longer exists in " + database + ": " + text,
+              "Apply the Connection again to refresh the catalog.");
       case "42501" ->
           failure(
               ErrorCode.PERMISSION_DENIED,
-              database + " does not let its user read: " + text,
-              "Give the user of the secret the right to SELECT there.");
+              database + " denied read access: " + text,
+              "In that database, grant SELECT to the user named in the secret.");
       case "57014" ->
           failure(
               ErrorCode.DEADLINE_EXCEEDED,
-              database + " stopped the query: " + text,
-              "Filter by columns of the table, or raise the limit there.");
+              database + " cancelled the query: " + text,
+              "Filter on columns of the table, or raise the statement timeout in that "
+                  + "database.");
       default ->
           failure(
               ErrorCode.UNAVAILABLE,
               database + " cannot be read: " + text,
               state.startsWith("08")
-                  ? "Check host, port and requireTls, and whether this machine may reach them."
+                  ? "Check host, port and requireTls, and that this node can reach the "
+                      + "database."
                   : null);
     };
   }
 
-  /** It did not answer in time. */
+  /** Returns the error for a query that timed out. */
   static WeirException late(ConnectionSettings settings, long millis) {
     return failure(
         ErrorCode.DEADLINE_EXCEEDED,
         "the database of the connection "
             + settings.name()
-            + " has not answered within "
+            + " did not respond within "
             + Math.max(1, millis / 1_000)
             + " s",
-        "Filter by columns of the table, give the connection more timeoutSeconds, or see whether"
-            + " the database hangs.");
+        "Filter on columns of the table, increase the connection's timeoutSeconds, or "
+            + "check that the database is responsive.");
   }
 
-  /** All its connections are in use. */
+  /** Returns the error for a connection with no free slot. */
   static WeirException busy(ConnectionSettings settings) {
     return failure(
         ErrorCode.QUEUE_FULL,
-        "the connection " + settings.name() + " is used by as many queries as it takes",
-        "Try again in a moment, or give it more connectionsMax.");
+        "the connection " + settings.name() + " has reached its limit of concurrent queries",
+        "Try again in a moment, or increase the connection's connectionsMax.");
   }
 
   private static WeirException failure(ErrorCode code, String message, @Nullable String hint) {

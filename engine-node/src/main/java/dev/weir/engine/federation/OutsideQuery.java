@@ -22,21 +22,19 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database outside is asked for one table: some columns, and the rows that a condition does
- * not rule out. The SQL engine applies the condition itself, so it may only be left out or be wider
- * here, never stricter.
+ * A query on one table of an external database, with projection and filter pushdown. DuckDB applies
+ * the filter again, so the pushed-down filter may be omitted or wider, but never stricter.
  *
- * @param parameters values of the question marks
+ * @param parameters the values of the parameter markers
  */
 public record OutsideQuery(String sql, List<Object> parameters) {
 
   /**
-   * Writes it. Pure.
+   * Builds the query for a table scan.
    *
-   * @param settings of the connection
-   * @param columns that are wanted, at least one
-   * @param condition by names of the table's columns
-   * @param limit rows that are enough; 0: all
+   * @param columns the columns to read, at least one
+   * @param condition the filter, in terms of the table's column names
+   * @param limit the maximum number of rows; 0 for no limit
    */
   public static OutsideQuery of(
       ConnectionSettings settings,
@@ -67,12 +65,12 @@ public record OutsideQuery(String sql, List<Object> parameters) {
     try {
       bound = Binder.bind(schema.asStruct(), expression, true);
     } catch (ValidationException | IllegalArgumentException notComparable) {
-      return null; // what is wrong with it the SQL engine says
+      return null; // DuckDB will report the error
     }
     return ExpressionVisitors.visit(bound, writer);
   }
 
-  /** A condition with its values; null in place of one: nothing is known, every row may count. */
+  /** A SQL predicate and its parameters. A null Condition means that no rows are filtered out. */
   private record Condition(String sql, List<Object> parameters) {
 
     Condition with(String operator, Condition other) {
@@ -103,7 +101,7 @@ public record OutsideQuery(String sql, List<Object> parameters) {
 
     @Override
     public @Nullable Condition not(@Nullable Condition result) {
-      return null; // of something wider it would be stricter
+      return null; // negating a wider predicate would make it stricter
     }
 
     @Override

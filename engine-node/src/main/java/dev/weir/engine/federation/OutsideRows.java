@@ -4,18 +4,18 @@ import java.sql.SQLException;
 import org.apache.iceberg.types.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of a database outside, which come as they are read. */
+/** A streaming cursor over rows of an external database. */
 public interface OutsideRows {
 
-  /** Goes to the next row; false after the last. */
+  /** Advances to the next row. Returns false after the last row. */
   boolean next() throws SQLException;
 
   /**
-   * A value of the row. As in the PostgreSQL driver, the constants MIN and MAX of the date and
-   * timestamp classes stand for the infinities, and {@code LocalTime.MAX} stands for 24:00.
+   * Returns a value of the current row. As in the PostgreSQL driver, the MIN and MAX constants of
+   * the date and timestamp classes represent infinity, and {@code LocalTime.MAX} represents 24:00.
    *
-   * @param index of the column, from 1
-   * @param type that the column has in the catalog
+   * @param index the one-based column index
+   * @param type the column's type in the catalog
    */
   @Nullable Object value(int index, Type type) throws SQLException;
 }

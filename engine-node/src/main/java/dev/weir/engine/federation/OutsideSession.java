@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** An open connection to a database outside, for one thread, that any other may end. */
+/** An open connection to an external database. One thread uses it; any thread may stop it. */
 public final class OutsideSession implements AutoCloseable {
-  /** Rows that come at once: enough to be fast, and little memory. */
+  /** JDBC fetch size: large enough for throughput, small enough to use little memory. */
   private static final int ROWS_AT_ONCE = 5_000;
 
   private @Nullable Connection connection;
   private @Nullable Cancel running;
   private boolean stopped;
 
-  /** Ends work that another thread does with the connection. */
+  /** Cancels the operation that another thread is running on the connection. */
   @FunctionalInterface
   interface Cancel {
     void run() throws SQLException;
@@ -25,21 +25,21 @@ public final class OutsideSession implements AutoCloseable {
 
   OutsideSession() {}
 
-  /** Takes a connection that was opened for the session. */
+  /** Takes ownership of a newly opened connection. */
   synchronized void use(Connection opened) throws SQLException {
     connection = opened;
     if (stopped) {
-      throw new SQLException("stopped before it began");
+      throw new SQLException("the session was stopped while connecting");
     }
   }
 
-  /** What the database says that it is. */
+  /** Returns the database's product name and version. */
   public String version() throws SQLException {
     var about = connection().getMetaData();
     return about.getDatabaseProductName() + " " + about.getDatabaseProductVersion();
   }
 
-  /** Runs a query whose rows come as they are read. It is closed with the session. */
+  /** Runs a query and streams its rows. The result set is closed with the session. */
   public ResultSet query(OutsideQuery query) throws SQLException {
     List<Object> parameters = query.parameters();
     PreparedStatement statement =
@@ -53,7 +53,7 @@ public final class OutsideSession implements AutoCloseable {
     return statement.executeQuery();
   }
 
-  /** What ends the work that begins now. */
+  /** Sets the action that cancels the operation about to start. */
   synchronized void cancelBy(Cancel cancel) {
     running = cancel;
   }
@@ -66,8 +66,8 @@ public final class OutsideSession implements AutoCloseable {
   }
 
   /**
-   * Cancels the running query and closes the connection, on one of {@code threads}: the caller does
-   * not wait for the database.
+   * Cancels the running query and closes the connection on one of {@code threads}, so that the
+   * caller does not wait for the database.
    */
   void stop(Executor threads) {
     Connection open;
@@ -87,12 +87,12 @@ public final class OutsideSession implements AutoCloseable {
               cancel.run();
             }
           } catch (SQLException ended) {
-            // Closing ends it, too, when the database notices.
+            // Aborting the connection below also ends the query, once the database notices.
           }
           try {
             open.abort(Runnable::run);
           } catch (SQLException ended) {
-            // It is closed already.
+            // The connection is already closed.
           }
         });
   }

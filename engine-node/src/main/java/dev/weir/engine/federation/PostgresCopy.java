@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.copy.CopyOut;
 
 /**
- * Rows that PostgreSQL copies out in its binary format. A cursor, by which the driver reads a large
- * result piece by piece, would keep it from using more than one process for a query.
+ * Reads rows from PostgreSQL's binary COPY format. COPY is used because a cursor, which the driver
+ * needs to stream a large result, disables parallel query.
  *
- * @see <a href="https://www.postgresql.org/docs/current/sql-copy.html">the format</a>
+ * @see <a href="https://www.postgresql.org/docs/current/sql-copy.html">COPY binary format</a>
  */
 final class PostgresCopy implements OutsideRows {
-  /** Signature and flags, before the length of an extension. */
+  /** Size of the signature and flags, which precede the header extension length. */
   private static final int HEADER_BYTES = 15;
 
   private static final LocalDate DAY_0 = LocalDate.of(2000, 1, 1);
@@ -44,7 +44,7 @@ final class PostgresCopy implements OutsideRows {
     this.copy = copy;
   }
 
-  /** The statement that copies the rows of a query. Pure. */
+  /** Returns the COPY statement for a query, with its parameters inlined as literals. */
   static String statement(OutsideQuery query) {
     StringBuilder sql = new StringBuilder("COPY (");
     Iterator<Object> parameters = query.parameters().iterator();
@@ -80,7 +80,7 @@ final class PostgresCopy implements OutsideRows {
     };
   }
 
-  /** There is no year 0: -1 is the one before 1. */
+  /** PostgreSQL has no year 0: the year before 1 is -1. */
   private static String date(LocalDate date) {
     int year = date.getYear() > 0 ? date.getYear() : date.getYear() - 1;
     return year + ", " + date.getMonthValue() + ", " + date.getDayOfMonth();
@@ -112,7 +112,7 @@ final class PostgresCopy implements OutsideRows {
     }
     int columns = row.getShort();
     if (columns < 0) {
-      return next(); // the end, after which the driver reads whether all went well
+      return next(); // the trailer; read on so that the driver checks the command's status
     }
     starts = starts.length == columns ? starts : new int[columns];
     for (int i = 0; i < columns; i++) {
@@ -130,7 +130,9 @@ final class PostgresCopy implements OutsideRows {
     return length < 0 ? null : value(type, length);
   }
 
-  /** Each column is cast to its type, so that the bytes are surely those of that type. */
+  /**
+   * Decodes a value. The query casts each column to its type, which determines the binary format.
+   */
   private Object value(Type type, int length) throws SQLException {
     return switch (type.typeId()) {
       case BOOLEAN -> row.get() != 0;
@@ -141,7 +143,7 @@ final class PostgresCopy implements OutsideRows {
       case DECIMAL -> decimal();
       case DATE -> day(row.getInt());
       case TIME -> {
-        long nanos = row.getLong() * 1_000; // 24:00 is one
+        long nanos = row.getLong() * 1_000; // PostgreSQL allows 24:00
         yield LocalTime.ofNanoOfDay(Math.min(nanos, LocalTime.MAX.toNanoOfDay()));
       }
       case TIMESTAMP -> {
@@ -178,14 +180,17 @@ final class PostgresCopy implements OutsideRows {
         ZoneOffset.UTC);
   }
 
-  /** Groups of four digits, of which the first counts 10,000 to the power of its weight. */
+  /**
+   * Decodes a NUMERIC: base-10,000 digits, the first of which is multiplied by 10,000 to the power
+   * of the weight.
+   */
   private BigDecimal decimal() throws SQLException {
     int groups = row.getShort();
     int weight = row.getShort();
     int sign = row.getShort();
-    row.getShort(); // digits to show
+    row.getShort(); // display scale
     if (sign != 0 && sign != NEGATIVE) {
-      throw new SQLException("NaN is not a value of DECIMAL", "22003");
+      throw new SQLException("NaN is not a valid DECIMAL", "22003");
     }
     BigInteger digits = BigInteger.ZERO;
     for (int i = 0; i < groups; i++) {

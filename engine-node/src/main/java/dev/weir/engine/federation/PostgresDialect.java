@@ -19,21 +19,22 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 
-/** PostgreSQL, and what speaks its protocol and has its catalog. */
+/** The dialect for PostgreSQL and databases compatible with its protocol and system catalog. */
 final class PostgresDialect implements DatabaseDialect {
-  /** Money is a 64-bit integer. */
+  /** Precision of {@code money}, which is a 64-bit integer. */
   private static final int MONEY_DIGITS = 19;
 
-  /** Separates the field ids of nested lists; a table has at most 1,600 columns. */
+  /** Spacing between the field IDs of nested lists. A table has at most 1,600 columns. */
   private static final int NESTED_ID_STEP = 10_000;
 
-  /** States of failures: not supported, and a syntax error. */
+  /** SQLSTATEs that indicate that COPY is unavailable: feature not supported, and syntax error. */
   private static final Set<String> NO_COPY = Set.of("0A000", "42601");
 
   /**
-   * A domain counts as its base type, and partitions are read through their parent. A type has one
-   * underscore for each declared array dimension, and a user-defined one is qualified, so that it
-   * cannot be taken for a built-in type. The scale is a signed number of 11 bits.
+   * Lists columns. A domain is reported as its base type, and partitions are read through their
+   * parent. A type name has one leading underscore per declared array dimension, and user-defined
+   * types are qualified so that they cannot be mistaken for built-in types. The scale is a signed
+   * 11-bit number.
    */
   private static final String COLUMNS =
       """
@@ -92,7 +93,7 @@ final class PostgresDialect implements DatabaseDialect {
     String database = URLEncoder.encode(settings.database(), StandardCharsets.UTF_8);
     Connection connection =
         new Driver().connect("jdbc:postgresql://" + address + "/" + database, properties);
-    // Rows come piece by piece only inside of a transaction.
+    // The driver streams rows only inside a transaction.
     connection.setAutoCommit(false);
     return connection;
   }
@@ -160,7 +161,9 @@ final class PostgresDialect implements DatabaseDialect {
     return SqlText.name(name);
   }
 
-  /** The cast fixes the binary format. The caller verifies that the column still has that type. */
+  /**
+   * The cast determines the binary format. The caller verifies that the column still has that type.
+   */
   @Override
   public String read(OutsideColumn column) {
     String name = quote(column.name());
@@ -184,7 +187,7 @@ final class PostgresDialect implements DatabaseDialect {
 
   private static String readList(String name, Type element) {
     return switch (element.typeId()) {
-      // As strings, because the SQL engine parses JSON numbers as doubles.
+      // Fetch decimals as strings, because DuckDB parses JSON numbers as doubles.
       case DECIMAL -> "array_to_json(" + name + "::numeric[]::text[])::text";
       case DATE -> "replace(array_to_json(" + name + ")::text, ' BC', ' (BC)')";
       default -> "array_to_json(" + name + ")::text";
@@ -193,7 +196,8 @@ final class PostgresDialect implements DatabaseDialect {
 
   @Override
   public Conversion conversion(OutsideColumn column) {
-    // Declared dimensions are not enforced. JSON elements have brackets of their own.
+    // PostgreSQL does not enforce declared dimensions. JSON elements are excluded because they
+    // contain brackets themselves.
     if (column.type().isListType() && !element(column.source()).startsWith("json")) {
       return Conversion.VARIABLE_DIMENSIONS;
     }
@@ -212,7 +216,7 @@ final class PostgresDialect implements DatabaseDialect {
   @Override
   public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
     if (values.stream().anyMatch(value -> value.toString().indexOf('\0') >= 0)) {
-      return null; // no text has this letter, and no query may
+      return null; // PostgreSQL allows NUL neither in strings nor in queries
     }
     return switch (column.type().typeId()) {
       case STRING ->
@@ -221,7 +225,10 @@ final class PostgresDialect implements DatabaseDialect {
               : read(column) + (how == Comparison.EQUAL ? "" : " COLLATE \"C\"");
       case DECIMAL -> column.source().equals("money") ? read(column) : quote(column.name());
       case DOUBLE -> read(column);
-      case UUID -> how == Comparison.EQUAL ? quote(column.name()) : null; // ordered otherwise
+      case UUID ->
+          how == Comparison.EQUAL
+              ? quote(column.name())
+              : null; // UUIDs sort differently in the database
       default -> quote(column.name());
     };
   }
@@ -231,7 +238,9 @@ final class PostgresDialect implements DatabaseDialect {
     return dependsOnEncoding(column, how, values) ? utf8("?") : "?";
   }
 
-  /** Beyond ASCII, the byte order of the database's encoding can differ from that of UTF-8. */
+  /**
+   * For non-ASCII strings, the sort order of the database's encoding can differ from that of UTF-8.
+   */
   private static boolean dependsOnEncoding(
       OutsideColumn column, Comparison how, Collection<?> values) {
     return column.type().typeId() == Type.TypeID.STRING
@@ -244,7 +253,10 @@ final class PostgresDialect implements DatabaseDialect {
     return "convert_to(" + text + ", 'UTF8')";
   }
 
-  /** By a copy; where only the protocol is PostgreSQL's there may be none, and a cursor does. */
+  /**
+   * Reads with COPY, falling back to a cursor on PostgreSQL-compatible databases that do not
+   * support it.
+   */
   @Override
   public OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
     PGConnection server = session.connection().unwrap(PGConnection.class);

@@ -29,7 +29,7 @@ public final class PostgresSockets {
 
   private PostgresSockets() {}
 
-  /** For connections without TLS, and for the socket below TLS. */
+  /** The socket factory for plain connections, and for the socket underneath TLS. */
   public static final class Plain extends SocketFactory {
     @Override
     public Socket createSocket() {
@@ -91,7 +91,10 @@ public final class PostgresSockets {
     }
   }
 
-  /** Relies on the driver writing each message of the handshake with one call. */
+  /**
+   * Rewrites the startup message. Relies on the driver writing each handshake message with a single
+   * call.
+   */
   private static final class StartupFilter extends FilterOutputStream {
     private boolean started;
 
@@ -101,7 +104,7 @@ public final class PostgresSockets {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      // A request for encryption is only a header, and may precede the startup message.
+      // An encryption request consists of only a header, and may precede the startup message.
       if (started || length <= HEADER_BYTES) {
         out.write(bytes, offset, length);
         return;

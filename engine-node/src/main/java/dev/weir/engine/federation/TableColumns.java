@@ -13,18 +13,19 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * The columns of an external table, as its view in the catalog stores them.
+ * The columns of an external table, as stored by the view that represents it in the catalog.
  *
- * @param properties of the view: source types, and source names of renamed columns
+ * @param properties the view's properties: source types, and source names of renamed columns
  */
 public record TableColumns(Schema schema, Map<String, String> properties) {
 
   /**
-   * SQL ignores the case of column names, so columns that differ only in case get the suffixes
-   * {@code _1}, {@code _2}. All of them do: a bare name would silently select the wrong one.
+   * Builds the columns from their source definitions. Column names are case-insensitive in Weir, so
+   * columns that differ only in case get the suffixes {@code _1}, {@code _2}. All of them are
+   * renamed, because the bare name could silently select the wrong column.
    *
-   * @param fields with their names in the database
-   * @param types of each field, as the database names them; none has a line break
+   * @param fields the columns, with their source names
+   * @param types the source type name of each field, without line breaks
    */
   static TableColumns of(List<NestedField> fields, List<String> types) {
     Map<String, Long> counts =
@@ -54,18 +55,21 @@ public record TableColumns(Schema schema, Map<String, String> properties) {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the catalog has these names and types in this order. Comments are ignored. */
+  /**
+   * Returns whether the catalog has the same names and types in the same order. Comments are
+   * ignored.
+   */
   public boolean matches(ResolvedOutsideTable table) {
     return hasProperties(table.properties()) && signature(schema).equals(signature(table.schema()));
   }
 
-  /** Whether the properties of a view describe these columns. */
+  /** Returns whether the stored view properties describe these columns. */
   public boolean hasProperties(Map<String, String> stored) {
     return stored.entrySet().containsAll(properties.entrySet())
         && obsoleteProperties(stored).isEmpty();
   }
 
-  /** The properties of a view that belong to columns which are no longer renamed. */
+  /** Returns the stored view properties of columns that are no longer renamed. */
   public List<String> obsoleteProperties(Map<String, String> stored) {
     return stored.keySet().stream()
         .filter(key -> key.startsWith(ResolvedOutsideTable.COLUMN) && !properties.containsKey(key))

@@ -23,12 +23,18 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * shared strings are optional. Not thread-safe.
  */
 final class WorkbookArchive implements Closeable {
-  /** Estimated heap of the shared strings, which cells refer to in any order. */
+  /**
+   * Limit on the estimated heap size of the shared strings, which are held in memory because cells
+   * refer to them in any order.
+   */
   private static final long STRING_BYTES_MAX = 1L << 30;
 
   private static final int STRING_OVERHEAD_BYTES = 48;
 
-  /** Of sheets, relationships and formats each; Excel allows 65,490 cell formats. */
+  /**
+   * Limit on each of the lists of sheets, relationships and formats. Excel allows 65,490 cell
+   * formats.
+   */
   private static final int ENTRIES_MAX = 1 << 20;
 
   private static final String USUAL_WORKBOOK = "xl/workbook.xml";
@@ -103,7 +109,10 @@ final class WorkbookArchive implements Closeable {
     return found;
   }
 
-  /** The path of the related file of a type, or the usual path; empty if the file is missing. */
+  /**
+   * Returns the path of the related part of this type, or else the default path; empty if that part
+   * is missing.
+   */
   private Optional<String> find(List<Relationship> among, String type, String usual) {
     return among.stream()
         .filter(relationship -> relationship.type().endsWith("/" + type))
@@ -113,7 +122,9 @@ final class WorkbookArchive implements Closeable {
         .filter(entries::containsKey);
   }
 
-  /** An absolute path in lower case: the format compares paths without case. */
+  /**
+   * Resolves a target to an absolute path in lower case, because part names are case-insensitive.
+   */
   private static String resolve(String folder, String target) {
     String path = target.replace('\\', '/');
     Deque<String> segments = new ArrayDeque<>();
@@ -131,7 +142,7 @@ final class WorkbookArchive implements Closeable {
     return List.copyOf(sheets);
   }
 
-  /** Whether serial dates count from 1904 instead of 1900. */
+  /** Returns whether serial dates count from 1904 instead of 1900. */
   boolean isDate1904() {
     return date1904;
   }
@@ -169,7 +180,7 @@ final class WorkbookArchive implements Closeable {
     return strings;
   }
 
-  /** The formats by the style index of a cell. */
+  /** Returns the cell formats, indexed by a cell's style index. */
   List<CellFormat> readFormats() throws IOException {
     Optional<String> path = find(relationships, "styles", "xl/styles.xml");
     if (path.isEmpty()) {

@@ -17,10 +17,13 @@ import org.jspecify.annotations.Nullable;
  * which differs between the strict and the transitional format. Not thread-safe.
  */
 final class XmlPart implements Closeable {
-  /** Characters of one string; spreadsheets allow 32,767. */
+  /** Maximum length of one string. Spreadsheet applications allow 32,767 characters. */
   private static final int TEXT_LENGTH_MAX = 1 << 24;
 
-  /** ST_Xstring of ECMA-376: a character that XML cannot hold, as {@code _x000D_}. */
+  /**
+   * Matches an ECMA-376 ST_Xstring escape, such as {@code _x000D_}, for a character that XML cannot
+   * represent.
+   */
   private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
   private final InputStream in;
@@ -29,7 +32,8 @@ final class XmlPart implements Closeable {
   /** Takes ownership of the stream. */
   XmlPart(InputStream in) throws IOException {
     this.in = in;
-    // Not the JDK's parser: its entity limits refuse a sheet with 100,000 ampersands.
+    // The JDK's parser is not used because its entity limits reject a sheet with 100,000
+    // ampersands.
     XMLInputFactory factory = new InputFactoryImpl();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -41,12 +45,14 @@ final class XmlPart implements Closeable {
     }
   }
 
-  /** Advances to the next start tag; false at the end of the file. */
+  /** Advances to the next start tag. Returns false at the end of the file. */
   boolean nextElement() throws IOException {
     return nextIn("");
   }
 
-  /** Advances to the next start tag at any depth; false at the end tag of {@code parent}. */
+  /**
+   * Advances to the next start tag at any depth. Returns false at the end tag of {@code parent}.
+   */
   boolean nextIn(String parent) throws IOException {
     for (int event = next(); event != XMLStreamConstants.END_DOCUMENT; event = next()) {
       if (event == XMLStreamConstants.START_ELEMENT) {
@@ -88,7 +94,7 @@ final class XmlPart implements Closeable {
     return text.toString();
   }
 
-  /** Reads the string of the current element: its runs, without the phonetic guide. */
+  /** Reads a rich text element by concatenating its runs, skipping phonetic annotations. */
   String richText() throws IOException {
     String element = reader.getLocalName();
     StringBuilder text = new StringBuilder();

@@ -1,4 +1,7 @@
-/** How files of text and workbooks are written, found out from their content. */
+/**
+ * Parsers for CSV, JSON and workbook files, with detection of their encoding, dialect, header and
+ * column types.
+ */
 @NullMarked
 package dev.weir.engine.load.reader;
 
