@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets so many queries run at once and so many more wait. Who waits is let in principal by
- * principal in turn, so that one who sends a hundred does not hold up one who sends one. A query
- * whose equal runs waits for that, even when there is room: it will find the answer made.
- * Thread-safe.
+ * Admission control: limits the number of running and queued queries. Queued queries are admitted
+ * round-robin by principal, so a user who submits a hundred queries does not block a user who
+ * submits one. A query waits for an identical running query even if a slot is free, because it can
+ * then use the cached result. Thread-safe.
  */
 public final class Admission {
   private final Supplier<ClusterLimits> limits;
@@ -36,7 +36,7 @@ public final class Admission {
   private long idleSinceNanos = System.nanoTime();
   private boolean used;
 
-  /** A place among the running queries. Closed once. */
+  /** A slot for one running query, released on close. */
   public interface Permit extends AutoCloseable {
     @Override
     void close();
@@ -53,16 +53,16 @@ public final class Admission {
     }
   }
 
-  /** Admission with fixed limits. */
+  /** Creates an admission controller with fixed limits. */
   public Admission(int runningMax, int queuedMax) {
     this(fixed(runningMax, queuedMax), () -> 1);
   }
 
   /**
-   * Admission to a cluster. Both suppliers are called under the lock and must not block; call
-   * {@link #changed} when the capacity grows.
+   * Creates the admission controller of a cluster. Both suppliers are called under the lock and
+   * must not block; call {@link #changed} when the capacity grows.
    *
-   * @param nodes that accept queries
+   * @param nodes supplies the number of nodes that accept queries
    */
   public Admission(Supplier<ClusterLimits> limits, IntSupplier nodes) {
     this.limits = limits;
@@ -79,7 +79,7 @@ public final class Admission {
     return limits.get().concurrentQueriesMax() * nodes.getAsInt();
   }
 
-  /** Lets in who may run now. */
+  /** Admits queued queries after a change of capacity. */
   public void changed() {
     lock.lock();
     try {
@@ -90,12 +90,14 @@ public final class Admission {
   }
 
   /**
-   * Waits for a place.
+   * Waits for a slot.
    *
-   * @param answer what equal queries share, so that one of them runs at a time; null: nothing
-   * @param nanosLeft how long to wait, asked for again after every wake-up; at most 0: no longer
-   * @throws WeirException QUEUE_FULL with the length of the queue, DEADLINE_EXCEEDED
-   * @throws InterruptedException when it was cancelled
+   * @param answer key shared by identical queries, so that only one of them runs at a time; null
+   *     for none
+   * @param nanosLeft supplies the remaining wait time, and is read again after every wake-up; zero
+   *     or less ends the wait
+   * @throws WeirException QUEUE_FULL with the queue length, or DEADLINE_EXCEEDED
+   * @throws InterruptedException if the query was cancelled
    */
   public Permit enter(String principal, @Nullable Object answer, LongSupplier nanosLeft)
       throws InterruptedException {
@@ -104,7 +106,8 @@ public final class Admission {
       used = true;
       ClusterLimits cluster = limits.get();
       boolean full = queued >= cluster.queueMax();
-      // While there is room, all who wait do so for an equal query.
+      // If a slot is free, every queued query is waiting for an identical query, so this does not
+      // jump the queue.
       if (running < runningMax() && (full || !isBeingMade(answer))) {
         return admit(answer);
       }
@@ -114,7 +117,7 @@ public final class Admission {
             queued
                 + " queries are waiting, which is the limit"
                 + (cluster.definition() == null ? "" : " set by " + cluster.field("queueMax")),
-            "Try again in a moment, or give the cluster more nodes.");
+            "Try again later, or add nodes to the cluster.");
       }
       return await(principal, new Waiter(lock.newCondition(), answer), nanosLeft);
     } finally {
@@ -126,7 +129,7 @@ public final class Admission {
     return answer != null && answers.contains(answer);
   }
 
-  /** Under the lock. */
+  /** Takes a slot. The caller must hold the lock. */
   private Permit admit(@Nullable Object answer) {
     running++;
     boolean first = answer != null && answers.add(answer);
@@ -160,7 +163,7 @@ public final class Admission {
     }
   }
 
-  /** After one has gone. Under the lock. */
+  /** Records the start of an idle period after a query leaves. The caller must hold the lock. */
   private void noteIdle() {
     if (running + queued == 0) {
       idleSinceNanos = System.nanoTime();
@@ -175,13 +178,16 @@ public final class Admission {
             ErrorCode.DEADLINE_EXCEEDED,
             "the deadline passed while the query waited for a compute node of cluster "
                 + cluster.name(),
-            "Look at the cluster's status: it has no node that takes queries. Or allow more time.")
+            "The cluster has no node that accepts queries. Check its status, or "
+                + "increase the timeout.")
         : new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
-            "the deadline passed while the query waited for a place among " + places,
+            "the deadline passed while the query waited for a free slot; the cluster's "
+                + "concurrency limit is "
+                + places,
             "Try again when the cluster is less busy, or "
                 + (cluster.definition() == null
-                    ? "allow more time."
+                    ? "increase the timeout."
                     : "raise " + cluster.field("concurrentQueriesMax") + "."));
   }
 
@@ -192,7 +198,10 @@ public final class Admission {
     }
   }
 
-  /** Gives places to those who may have one, the next principal first. Under the lock. */
+  /**
+   * Assigns free slots to eligible queued queries, round-robin by principal. The caller must hold
+   * the lock.
+   */
   private void admitWaiting() {
     while (running < runningMax()) {
       Map.Entry<String, Waiter> next = next();
@@ -223,7 +232,7 @@ public final class Admission {
     return null;
   }
 
-  /** Queries that run. */
+  /** Returns the number of running queries. */
   public int running() {
     lock.lock();
     try {
@@ -233,7 +242,7 @@ public final class Admission {
     }
   }
 
-  /** Queries that wait. */
+  /** Returns the number of queued queries. */
   public int queued() {
     lock.lock();
     try {
@@ -243,7 +252,7 @@ public final class Admission {
     }
   }
 
-  /** How long nobody has run or waited; zero while somebody does. */
+  /** Returns how long no query has been running or queued; zero while any is. */
   public Duration idle() {
     lock.lock();
     try {
@@ -255,7 +264,7 @@ public final class Admission {
     }
   }
 
-  /** Whether anybody has ever asked for a place. */
+  /** Returns whether any query has ever requested a slot. */
   public boolean isUsed() {
     lock.lock();
     try {
@@ -265,7 +274,9 @@ public final class Admission {
     }
   }
 
-  /** Who waits, in the order in which they are let in; for tests and the status page. */
+  /**
+   * Returns the principals with queued queries, in admission order; for tests and the status page.
+   */
   public List<String> queue() {
     lock.lock();
     try {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class AuditObjects {
   private AuditObjects() {}
 
-  /** The object of an audited command; null for any other command. */
+  /** Returns the object of an audited command, or null if the command is not audited. */
   static @Nullable String of(Command command, QueryContext context) {
     return switch (command) {
       case TableCommand.CreateTableAs create -> label("Table", create.table(), context);

@@ -3,16 +3,16 @@ package dev.weir.engine.gateway;
 import java.util.function.IntSupplier;
 
 /**
- * A ComputeCluster as a gateway sees it.
+ * A gateway's view of a ComputeCluster.
  *
- * @param name of the ComputeCluster
- * @param admission lets as many queries run as it takes
- * @param runner runs them
- * @param nodes how many nodes take queries
+ * @param name the ComputeCluster's name
+ * @param admission limits the cluster's concurrent queries
+ * @param runner executes the cluster's queries
+ * @param nodes supplies the number of nodes that accept queries
  */
 public record Cluster(String name, Admission admission, StatementRunner runner, IntSupplier nodes) {
 
-  /** What is asked of it now. */
+  /** Returns the current demand on the cluster. */
   public Demand demand() {
     int ready = nodes.getAsInt();
     int queued = admission.queued();

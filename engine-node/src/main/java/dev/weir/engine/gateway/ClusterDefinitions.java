@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names and limits of the warehouse's clusters, from the settings in meta. Until settings are
- * stored, the configuration of this process applies. Thread-safe.
+ * The names and limits of the warehouse's clusters, from the settings in the meta service. Until
+ * settings are stored there, this process's configuration applies. Thread-safe.
  */
 public final class ClusterDefinitions {
   private final EngineConfig config;
@@ -21,7 +21,10 @@ public final class ClusterDefinitions {
   private final Predicate<String> configured;
 
   /**
-   * @param configured whether a cluster exists; consulted only while meta has no settings
+   * Creates the definitions.
+   *
+   * @param configured tests whether a cluster exists; used only while the meta service has no
+   *     settings
    */
   public ClusterDefinitions(
       EngineConfig config, WarehouseSettingsCache settings, Predicate<String> configured) {
@@ -31,10 +34,12 @@ public final class ClusterDefinitions {
   }
 
   /**
-   * The name of the cluster that runs a statement. May call meta.
+   * Returns the name of the cluster that runs a statement. May call the meta service.
    *
-   * @param requested null or empty: the default cluster, which is valid even before it is created
-   * @throws WeirException BAD_REQUEST, listing the clusters, if there is none of that name
+   * @param requested null or empty for the default cluster, which is valid even before it is
+   *     created
+   * @throws WeirException BAD_REQUEST, listing the clusters, if the requested cluster does not
+   *     exist
    */
   public String resolve(@Nullable String requested) {
     WarehouseSettings stored = settings.load();
@@ -45,22 +50,22 @@ public final class ClusterDefinitions {
     if (find(stored, requested) != null || (!isStored(stored) && configured.test(requested))) {
       return requested;
     }
-    // Clients may use the configured name whatever the resources are called; it must not be a way
-    // around the limits.
+    // The configured name is always accepted, even if no ComputeCluster has it. Map it to the
+    // default cluster so that it cannot bypass the limits.
     if (requested.equals(defaultName) || requested.equals(config.cluster())) {
       return defaultName;
     }
     throw new WeirException(
         ErrorCode.BAD_REQUEST,
-        "there is no cluster " + requested,
-        "The clusters are: "
+        "cluster " + requested + " does not exist",
+        "Use one of these clusters: "
             + String.join(", ", names(stored))
-            + ". The default one is "
+            + ". The default is "
             + defaultName
             + ".");
   }
 
-  /** The names of all clusters, sorted. May call meta. */
+  /** Returns the names of all clusters, sorted. May call the meta service. */
   public List<String> names() {
     return names(settings.load());
   }
@@ -74,12 +79,12 @@ public final class ClusterDefinitions {
         .toList();
   }
 
-  /** The last known limits of a cluster. Never blocks. */
+  /** Returns the last known limits of a cluster. Never blocks. */
   public ClusterLimits limits(String name) {
     return new ClusterLimits(name, find(settings.current(), name), config.admission());
   }
 
-  /** The last known size of the result cache. Never blocks. */
+  /** Returns the last known size limit of the result cache. Never blocks. */
   long resultCacheBytesMax() {
     WarehouseSettings stored = settings.current();
     return stored.hasResultCacheBytesMax()
@@ -87,7 +92,7 @@ public final class ClusterDefinitions {
         : config.caches().resultBytesMax();
   }
 
-  /** Whether the last known settings no longer have this cluster. Never blocks. */
+  /** Returns whether the cluster is absent from the last known settings. Never blocks. */
   public boolean isDeleted(String name) {
     WarehouseSettings stored = settings.current();
     return isStored(stored)
@@ -95,12 +100,12 @@ public final class ClusterDefinitions {
         && find(stored, name) == null;
   }
 
-  /** Whether any ComputeCluster is known. Never blocks. */
+  /** Returns whether any ComputeCluster is known. Never blocks. */
   boolean hasClusters() {
     return settings.current().getClustersCount() > 0;
   }
 
-  /** Picks up changed settings. May call meta. */
+  /** Picks up changed settings. May call the meta service. */
   public void refresh() {
     var unused = settings.load();
   }

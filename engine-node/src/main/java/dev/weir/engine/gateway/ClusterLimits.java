@@ -6,16 +6,17 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits in force on one cluster, with the names of the settings that they come from.
+ * The effective limits of one cluster, with the names of the settings that they come from.
  *
- * @param name of the cluster
- * @param definition from its ComputeCluster; null if there is none, so that {@code defaults} apply
- * @param defaults the configuration of this process
+ * @param name the cluster's name
+ * @param definition the settings of its ComputeCluster; null if there is none, in which case {@code
+ *     defaults} apply
+ * @param defaults this process's configuration
  */
 public record ClusterLimits(
     String name, @Nullable ClusterDefinition definition, EngineConfig.Admission defaults) {
 
-  /** Queries that one node runs at once. */
+  /** Returns the number of queries that one node may run concurrently. */
   public int concurrentQueriesMax() {
     return definition == null ? defaults.runningMax() : definition.getConcurrentQueriesMax();
   }
@@ -24,7 +25,7 @@ public record ClusterLimits(
     return definition == null ? defaults.queuedMax() : definition.getQueueMax();
   }
 
-  /** 0: unlimited. */
+  /** Returns the maximum number of result rows, or 0 if unlimited. */
   long resultRowsMax() {
     return definition == null ? 0 : definition.getResultRowsMax();
   }
@@ -35,7 +36,7 @@ public record ClusterLimits(
         : defaults.timeoutMillisMax();
   }
 
-  /** The setting that {@link #timeoutMillis} comes from. */
+  /** Returns the name of the setting that {@link #timeoutMillis} comes from. */
   String timeoutSetting() {
     return definition != null && isTimeoutOfCluster(definition)
         ? field("statementTimeout")
@@ -43,8 +44,9 @@ public record ClusterLimits(
   }
 
   /**
-   * The API server fills in the field's default, so a default value must not override the variable.
-   * If both differ from the default, the shorter timeout applies.
+   * Returns whether the ComputeCluster's timeout applies rather than the environment variable's.
+   * The Kubernetes API server fills in the field's default, so a default value must not override
+   * the variable. If both differ from the default, the shorter timeout applies.
    */
   private boolean isTimeoutOfCluster(ClusterDefinition cluster) {
     long field = cluster.getStatementTimeoutMillis();
@@ -53,7 +55,7 @@ public record ClusterLimits(
     return field > 0 && (variable == unset || (field != unset && field <= variable));
   }
 
-  /** A field of {@code spec.limits}, as error messages name it. */
+  /** Returns how error messages refer to a field of {@code spec.limits}. */
   String field(String field) {
     return "spec.limits." + field + " of ComputeCluster " + name;
   }

@@ -3,29 +3,32 @@ package dev.weir.engine.gateway;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** The clusters whose queries a gateway takes. Thread-safe. */
+/** The clusters for which a gateway accepts queries. Thread-safe. */
 public interface Clusters extends AutoCloseable {
-  /** Upper bound on the statements that run or wait in one gateway; each occupies a thread. */
+  /** Upper bound on the running and queued statements of one gateway; each occupies a thread. */
   int THREADS_MAX = 10_000;
 
-  /** The names and limits of the clusters. */
+  /** Returns the names and limits of the clusters. */
   ClusterDefinitions definitions();
 
   /**
-   * The cluster that a query names.
+   * Returns the cluster with the given name.
    *
-   * @param name null: the default one
-   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST when there is none of that name
+   * @param name null for the default cluster
+   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST if the cluster does not exist
    */
   Cluster find(@Nullable String name);
 
-  /** Every cluster that was asked for. */
+  /** Returns every cluster that has been requested so far. */
   Collection<Cluster> all();
 
-  /** Lets as many statements run as the gateway itself takes: those that are not queries. */
+  /** Returns the admission controller for commands, which run in the gateway itself. */
   Admission commands();
 
-  /** Threads that queries and commands of all clusters need at most, those that wait included. */
+  /**
+   * Returns the maximum number of threads needed for running and queued statements across all
+   * clusters.
+   */
   int threadsMax();
 
   @Override

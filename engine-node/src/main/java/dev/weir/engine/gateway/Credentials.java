@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps passwords out of query statuses and the history. No statement that Weir accepts contains
- * one, but users send them in refused statements: CREATE CONNECTION, or another database's syntax.
+ * Keeps passwords out of query statuses and the history. No statement that Weir accepts contains a
+ * password, but users send them in rejected statements: CREATE CONNECTION, or another database's
+ * syntax.
  */
 final class Credentials {
   private static final String CREATE_CONNECTION = "CREATE CONNECTION";
@@ -25,16 +26,17 @@ final class Credentials {
           "\\b(connection|attach|identified)\\b|secret|password|credential|access_key",
           Pattern.CASE_INSENSITIVE);
 
-  /** The first character of a value, quoted or not. The text may not be valid SQL. */
+  /** Matches the start of a value, quoted or not. The text may not be valid SQL. */
   private static final Pattern VALUE =
       Pattern.compile("['$({=]|://|(?<=password|identified)\\b", Pattern.CASE_INSENSITIVE);
 
   private Credentials() {}
 
   /**
-   * The statement up to its first value if it may contain a password, otherwise all of it.
+   * Truncates the statement at its first value if it may contain a password; otherwise returns it
+   * unchanged.
    *
-   * @param kind null if it has not been parsed
+   * @param kind the statement kind; null if the statement has not been parsed
    */
   static String redact(String sql, @Nullable String kind, QueryState state) {
     boolean suspect =
@@ -50,7 +52,10 @@ final class Credentials {
     return value.find() ? sql.substring(0, value.start()).stripTrailing() + " " + MARK : sql;
   }
 
-  /** The status for the history: an error message may quote the redacted part of the statement. */
+  /**
+   * Returns the status to store in the history, without an error message that might quote the
+   * redacted part of the statement.
+   */
   static QueryStatus redactError(QueryStatus status, String sql) {
     ErrorBody.Detail error = status.error();
     if (error == null
@@ -63,7 +68,8 @@ final class Credentials {
         new ErrorBody.Detail(
             error.code(),
             "The error message is not recorded, because the statement may contain a password.",
-            "Run the statement again to see it. A connection reads its password from a secret.",
+            "Run the statement again to see the error. Store connection passwords in a "
+                + "secret, not in SQL.",
             null,
             null,
             null,

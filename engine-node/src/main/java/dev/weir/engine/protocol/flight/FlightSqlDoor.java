@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Flight SQL server of a node. Every call carries a token; results stream from the SQL engine
- * to the client without being kept. Thread-safe.
+ * A node's Flight SQL server. Every call must carry a token. Results stream from DuckDB to the
+ * client without being stored. Thread-safe.
  */
 public final class FlightSqlDoor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FlightSqlDoor.class);
@@ -45,13 +45,13 @@ public final class FlightSqlDoor implements AutoCloseable {
   }
 
   /**
-   * Listens.
+   * Starts the server.
    *
-   * @param catalog for the metadata calls
-   * @param uploads where rows wait that are to be written; the gateway's COPY finds them there
-   * @param authenticator of every call
-   * @param parent allocator of the engine, so that its batches can be handed on without a copy
-   * @param version of Weir, for clients that ask
+   * @param catalog serves the metadata calls
+   * @param uploads stages ingested rows for the gateway's COPY to read
+   * @param authenticator authenticates every call
+   * @param parent the engine's allocator, so that its batches can be forwarded without copying
+   * @param version the Weir version reported to clients
    * @throws WeirException PORT_IN_USE
    */
   public static FlightSqlDoor start(
@@ -65,7 +65,8 @@ public final class FlightSqlDoor implements AutoCloseable {
       throws IOException {
     BufferAllocator allocator = parent.newChildAllocator("flight", 0, Long.MAX_VALUE);
     ExecutorService calls = threads("flight-call-");
-    // As many threads as there are streams, and those are counted when they begin.
+    // The pool is unbounded, with one thread per stream; the number of streams is limited when they
+    // start.
     ExecutorService streams = threads("flight-stream-");
     SentRows sent = new SentRows(uploads, allocator);
     StatementCalls statements =
@@ -97,17 +98,17 @@ public final class FlightSqlDoor implements AutoCloseable {
     }
   }
 
-  /** The port that it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.getPort();
   }
 
-  /** Stops listening; what is being sent goes on. Clients connect anew, elsewhere. */
+  /** Stops accepting calls but lets active streams finish. Clients reconnect to another server. */
   public void leave() {
     server.shutdown();
   }
 
-  /** Ends what is being sent and stops listening. */
+  /** Aborts active streams and stops the server. */
   @Override
   public void close() {
     leave();
@@ -116,12 +117,12 @@ public final class FlightSqlDoor implements AutoCloseable {
       if (!server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
         server.close();
       }
-      // A call that the client takes for ended may still give back its buffers.
+      // A call that is already complete for the client may still be releasing its buffers.
       calls.shutdown();
       boolean ended = calls.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       ended &= streams.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       if (!ended) {
-        LOG.warn("flight.close calls are cut off");
+        LOG.warn("flight.close timed out waiting for active calls");
       }
       awaitBuffers();
     } catch (InterruptedException interrupted) {
@@ -132,8 +133,8 @@ public final class FlightSqlDoor implements AutoCloseable {
   }
 
   /**
-   * gRPC says that the server has ended when its connections are closed, and gives back what it had
-   * not sent on them after that, on threads of its own.
+   * Waits until all buffers are released. gRPC reports termination once its connections are closed,
+   * and only then releases unsent messages, on its own threads.
    */
   private void awaitBuffers() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
@@ -158,8 +159,8 @@ public final class FlightSqlDoor implements AutoCloseable {
   private static WeirException portInUse(FlightConfig config, IOException cause) {
     return new WeirException(
         ErrorCode.PORT_IN_USE,
-        "Port " + config.port() + " of " + config.host() + " is taken.",
-        "Stop what listens there, or choose another with --port.",
+        "Port " + config.port() + " on " + config.host() + " is already in use.",
+        "Stop the process that uses the port, or choose another port with --port.",
         cause);
   }
 }

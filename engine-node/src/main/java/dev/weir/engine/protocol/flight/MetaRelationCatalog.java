@@ -13,7 +13,7 @@ import java.util.Set;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
 
-/** The catalog as meta and the metadata of the tables have it. */
+/** A {@link RelationCatalog} backed by the meta service and the Iceberg metadata files. */
 public final class MetaRelationCatalog implements RelationCatalog {
   private final MetaClient meta;
   private final MetadataCache metadata;

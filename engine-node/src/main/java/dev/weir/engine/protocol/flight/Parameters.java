@@ -42,17 +42,19 @@ import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters of statements, between Arrow rows and the values that the gateway takes. */
+/**
+ * Converts statement parameters between Arrow rows and the Java values that the gateway accepts.
+ */
 final class Parameters {
-  /** Digits that a double keeps of every decimal. */
+  /** Number of decimal digits that a double always preserves. */
   private static final int DOUBLE_DIGITS = 15;
 
   private Parameters() {}
 
   /**
-   * The schema that a client binds by.
+   * Returns the parameter schema that a client binds against.
    *
-   * @param sqlTypes of the parameters, in order
+   * @param sqlTypes the parameters' SQL types, in order
    */
   static Schema schemaOf(List<String> sqlTypes) {
     List<Field> fields = new ArrayList<>();
@@ -62,7 +64,7 @@ final class Parameters {
     return new Schema(fields);
   }
 
-  /** Whether values of that schema are of the types that {@link #schemaOf} announces. */
+  /** Returns whether the bound schema has the types that {@link #schemaOf} advertises. */
   static boolean isAnnounced(Schema bound, List<String> sqlTypes) {
     return types(bound).equals(types(schemaOf(sqlTypes)));
   }
@@ -71,7 +73,7 @@ final class Parameters {
     return schema.getFields().stream().map(Field::getType).toList();
   }
 
-  /** One row of parameters as an IPC stream, to travel in a ticket. */
+  /** Serializes one row of parameters as an Arrow IPC stream for inclusion in a ticket. */
   static byte[] pack(VectorSchemaRoot row) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ArrowStreamWriter writer = new ArrowStreamWriter(row, null, bytes)) {
@@ -82,7 +84,7 @@ final class Parameters {
     return bytes.toByteArray();
   }
 
-  /** What {@link #pack} packed; nothing for no bytes. */
+  /** Deserializes the output of {@link #pack}. An empty array yields no parameters. */
   static List<@Nullable Object> unpack(byte[] packed, BufferAllocator allocator) {
     if (packed.length == 0) {
       return List.of();
@@ -93,11 +95,14 @@ final class Parameters {
       return row(reader.getVectorSchemaRoot(), 0);
     } catch (IOException malformed) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "The parameters cannot be read.", "Bind them again.", malformed);
+          ErrorCode.BAD_REQUEST,
+          "The bound parameters cannot be decoded.",
+          "Bind the parameters again.",
+          malformed);
     }
   }
 
-  /** The values of one row. */
+  /** Returns the values of one row. */
   static List<@Nullable Object> row(VectorSchemaRoot rows, int row) {
     List<@Nullable Object> values = new ArrayList<>();
     for (FieldVector vector : rows.getFieldVectors()) {
@@ -108,7 +113,7 @@ final class Parameters {
 
   private static @Nullable Object value(FieldVector vector, int row) {
     if (vector instanceof DenseUnionVector union) {
-      // Clients that do not know a type offer every one.
+      // Clients that do not know a parameter's type send a union of all types.
       return value((FieldVector) union.getVectorByType(union.getTypeId(row)), union.getOffset(row));
     }
     if (vector instanceof UnionVector union) {
@@ -162,16 +167,16 @@ final class Parameters {
           throw new WeirException(
               ErrorCode.TYPE_MISMATCH,
               "A parameter of type " + vector.getField().getType() + " cannot be bound.",
-              "Bind a number, text, bytes, a boolean, a date or a timestamp, and cast it in the"
-                  + " statement.");
+              "Bind a number, string, byte array, boolean, date or timestamp, and cast "
+                  + "it in the statement.");
     };
   }
 
   /**
-   * The field by which clients bind a parameter. The JDBC driver puts whatever it is given into the
-   * vector as it is: milliseconds into a time of any unit, the last 32 bits of a long into an
-   * INTEGER, and a decimal only where it has the very scale. So what is announced has room for all
-   * of them, and the engine converts it to the type of the parameter.
+   * Returns the field to advertise for a parameter. The JDBC driver writes values into the vector
+   * without conversion: milliseconds into a time of any unit, the low 32 bits of a long into an
+   * INTEGER, and a decimal only if its scale matches exactly. The advertised type therefore
+   * accommodates all of these, and DuckDB casts the value to the parameter's real type.
    */
   private static Field bindable(Field field) {
     ArrowType type =
@@ -189,7 +194,10 @@ final class Parameters {
         field.getName(), new FieldType(true, type, null, field.getMetadata()), field.getChildren());
   }
 
-  /** A HUGEINT is a sum that is compared with a number, hardly ever one of more digits. */
+  /**
+   * HUGEINT counts as exact: such a parameter is typically compared with a sum and rarely has more
+   * than 15 digits.
+   */
   private static boolean isExactAsDouble(Field field, ArrowType.Decimal decimal) {
     return decimal.getPrecision() <= DOUBLE_DIGITS || SqlTypes.nameOf(field).equals("HUGEINT");
   }

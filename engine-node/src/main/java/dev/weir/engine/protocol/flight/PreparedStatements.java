@@ -12,10 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * The prepared statements that clients hold open: so many for each principal, and only as long as
- * they are used. Thread-safe.
- */
+/** The open prepared statements, limited per principal and expired when idle. Thread-safe. */
 final class PreparedStatements {
   private final int maxPerPrincipal;
   private final Cache<ByteString, PreparedStatement> open;
@@ -26,9 +23,9 @@ final class PreparedStatements {
   }
 
   /**
-   * Keeps a statement under a new handle.
+   * Registers a statement and returns its new handle.
    *
-   * @throws WeirException QUEUE_FULL when the caller holds too many
+   * @throws WeirException QUEUE_FULL if the caller has too many open statements
    */
   ByteString add(
       Caller caller, String sql, ClientSession session, StatementDescription description) {
@@ -38,7 +35,7 @@ final class PreparedStatements {
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
           held + " prepared statements are open, which is the limit.",
-          "Close statements after use.");
+          "Close prepared statements after use.");
     }
     ByteString handle = ByteString.copyFromUtf8(UUID.randomUUID().toString());
     open.put(handle, new PreparedStatement(caller, sql, session, description));
@@ -46,9 +43,10 @@ final class PreparedStatements {
   }
 
   /**
-   * The statement of that handle.
+   * Returns the statement for a handle.
    *
-   * @throws WeirException QUERY_NOT_FOUND when it is closed, has expired, or is somebody else's
+   * @throws WeirException QUERY_NOT_FOUND if the statement is closed, has expired or belongs to
+   *     another user
    */
   PreparedStatement find(ByteString handle, Caller caller) {
     PreparedStatement statement = open.getIfPresent(handle);
@@ -56,12 +54,12 @@ final class PreparedStatements {
       throw new WeirException(
           ErrorCode.QUERY_NOT_FOUND,
           "The prepared statement is closed or has expired.",
-          "Prepare it again.");
+          "Prepare the statement again.");
     }
     return statement;
   }
 
-  /** Closes it. Nothing happens when that is done already. */
+  /** Closes a statement. Does nothing if it is already closed. */
   void close(ByteString handle, Caller caller) {
     PreparedStatement statement = open.getIfPresent(handle);
     if (statement != null && statement.belongsTo(caller)) {
@@ -69,7 +67,7 @@ final class PreparedStatements {
     }
   }
 
-  /** A statement and the parameters that were bound last. */
+  /** A prepared statement with its most recently bound parameters. */
   static final class PreparedStatement {
     private final Caller owner;
     private final String sql;
@@ -77,7 +75,7 @@ final class PreparedStatements {
     private final StatementDescription description;
     private volatile Bound bound;
 
-    /** One row of parameters, and the columns of the result with them. */
+    /** One row of parameters and the result columns that they produce. */
     private record Bound(byte[] parameters, List<ResultColumn> columns) {}
 
     private PreparedStatement(
@@ -105,12 +103,14 @@ final class PreparedStatements {
       bound = new Bound(parameters, columns);
     }
 
-    /** Those of the result, with the parameters that were bound last. */
+    /** Returns the result columns for the most recently bound parameters. */
     List<ResultColumn> columns() {
       return bound.columns();
     }
 
-    /** It runs on the cluster that is selected at execution, not at preparation. */
+    /**
+     * Returns a ticket for the cluster that is selected at execution time, not at preparation time.
+     */
     StatementTicket ticket(String cluster) {
       return StatementTicket.of(sql, session.withCluster(cluster), bound.parameters());
     }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results that are being sent or made for a client that is about to fetch them, by the id in
- * their ticket. Bounded. Thread-safe.
+ * Tracks the statements whose results are being streamed, or computed for a client that is about to
+ * fetch them, by ticket ID. Bounded. Thread-safe.
  */
 final class RunningStatements {
   private final int max;
@@ -24,23 +24,24 @@ final class RunningStatements {
   }
 
   /**
-   * Begins a run.
+   * Registers a run.
    *
-   * @throws WeirException QUEUE_FULL when there are too many
+   * @throws WeirException QUEUE_FULL if the stream limit is reached
    */
   Run begin(StatementTicket ticket, Caller caller) {
     if (runs.size() >= max) {
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
-          max + " results are being sent, which is the limit.",
-          "Close results that are not read to their end, or try again later.");
+          max + " results are being streamed, which is the limit.",
+          "Close result sets that you do not read to the end, or try again later.");
     }
     return add(ticket, caller);
   }
 
   /**
-   * Begins a run that nobody has fetched yet, or null when that would not do: half of the room is
-   * for those who do fetch, and this principal may be one whose last result nobody came for.
+   * Registers a run before its client has fetched it. Returns null if half of the capacity is in
+   * use, the rest being reserved for actual fetches, or if the principal recently failed to fetch a
+   * result.
    */
   @Nullable Run beginAhead(StatementTicket ticket, Caller caller) {
     return runs.size() >= max / 2 || absent.contains(caller) ? null : add(ticket, caller);
@@ -52,14 +53,17 @@ final class RunningStatements {
     return run;
   }
 
-  /** Whether there is a run of this very ticket, for this caller, that gives its rows to a sink. */
+  /**
+   * Attaches a sink to the caller's existing run of exactly this ticket. Returns whether a run
+   * accepted the sink.
+   */
   boolean handOver(StatementTicket ticket, Caller caller, Function<Run, StreamSink> sink) {
     return runs.stream()
         .filter(run -> run.ticket.isSame(ticket) && run.belongsTo(caller))
         .anyMatch(run -> run.sink.sendTo(sink.apply(run)));
   }
 
-  /** Cancels the runs of that ticket that are the caller's. Answers whether there are any. */
+  /** Cancels the runs of a ticket that the caller may cancel. Returns whether there were any. */
   boolean cancel(String id, Caller caller) {
     List<Run> found =
         runs.stream()
@@ -69,7 +73,7 @@ final class RunningStatements {
     return !found.isEmpty();
   }
 
-  /** One statement on its way to a client. Closing it ends it. */
+  /** One execution of a statement for a client. Closing it unregisters it. */
   final class Run implements AutoCloseable {
     private final StatementTicket ticket;
     private final Caller caller;
@@ -91,12 +95,14 @@ final class RunningStatements {
       return caller;
     }
 
-    /** Where the rows go. */
+    /** Returns the sink that receives the rows. */
     AwaitedSink sink() {
       return sink;
     }
 
-    /** Tells which query it is; cancels that when the cancel came first. */
+    /**
+     * Records the run's query, and cancels it if the run was cancelled before the query started.
+     */
     synchronized void started(QueryHandle handle) {
       query = handle;
       if (cancelled) {
@@ -119,7 +125,7 @@ final class RunningStatements {
       return belongsTo(other) || (other.admin() && caller.tenant().equals(other.tenant()));
     }
 
-    /** Nobody will fetch it. */
+    /** Cancels the run because no client will fetch it. */
     void abandon() {
       sink.abandon();
       cancel();

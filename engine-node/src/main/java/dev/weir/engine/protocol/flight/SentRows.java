@@ -13,8 +13,8 @@ import org.apache.arrow.flight.FlightStream;
 import org.apache.arrow.memory.BufferAllocator;
 
 /**
- * Keeps the rows that a client sends in a file while a statement runs, which reads them as often as
- * it needs. Thread-safe.
+ * Stages the rows that a client sends in a file, so that a statement can read them repeatedly.
+ * Thread-safe.
  */
 final class SentRows implements AutoCloseable {
   private final UploadFolder uploads;
@@ -28,11 +28,11 @@ final class SentRows implements AutoCloseable {
   }
 
   /**
-   * Reads a stream to its end, gives its rows to a statement, and forgets them.
+   * Writes a stream to a file, runs a statement on the file, and deletes the file.
    *
-   * @param begun whether the first batch of the stream has been read, and counts
-   * @param statement is told how COPY names the file
-   * @return what the statement answers
+   * @param begun whether the stream's first batch is already loaded and must be included
+   * @param statement receives the file reference to use in COPY
+   * @return the value that {@code statement} returns
    */
   long with(Caller caller, FlightStream rows, boolean begun, ToLongFunction<String> statement) {
     try {
@@ -45,8 +45,8 @@ final class SentRows implements AutoCloseable {
     } catch (IOException failure) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "the rows cannot be kept: " + failure.getMessage(),
-          "Nothing was written. Send them again.",
+          "cannot stage the uploaded rows: " + failure.getMessage(),
+          "No rows were written. Send the rows again.",
           failure);
     }
   }

@@ -16,11 +16,11 @@ import org.apache.arrow.flight.sql.impl.FlightSql.SqlTransactionIsolationLevel;
 import org.apache.arrow.flight.sql.impl.FlightSql.SupportedAnsi92SqlGrammarLevel;
 import org.apache.arrow.flight.sql.impl.FlightSql.SupportedSqlGrammar;
 
-/** What this server is and can, as clients ask for it. */
+/** The server's identity and capabilities, as reported by GetSqlInfo. */
 final class ServerInfo {
   private static final long NO_LIMIT = 0;
 
-  /** Reserved words of the SQL engine beside those of SQL:2003. */
+  /** DuckDB's reserved words that are not reserved in SQL:2003. */
   private static final String[] KEYWORDS = {
     "ANALYSE",
     "ANALYZE",
@@ -44,7 +44,7 @@ final class ServerInfo {
     "VARIADIC"
   };
 
-  // Of the functions that JDBC has names for.
+  // The function lists include only functions that JDBC defines names for.
   private static final String[] NUMERIC_FUNCTIONS = {
     "ABS", "ACOS", "ASIN", "ATAN", "ATAN2", "CEILING", "COS", "COT", "DEGREES", "EXP", "FLOOR",
     "LOG", "LOG10", "MOD", "PI", "POWER", "RADIANS", "ROUND", "SIGN", "SIN", "SQRT", "TAN"
@@ -133,7 +133,10 @@ final class ServerInfo {
         .withSqlDatetimeFunctions(TIME_FUNCTIONS);
   }
 
-  /** The JDBC driver fails on each of these that it is not told. */
+  /**
+   * Adds capability flags. The JDBC driver throws if it is asked for a flag that the server did not
+   * report.
+   */
   private static SqlInfoBuilder supported(SqlInfoBuilder info) {
     return info.withSqlSupportsColumnAliasing(true)
         .withSqlNullPlusNullIsNull(true)

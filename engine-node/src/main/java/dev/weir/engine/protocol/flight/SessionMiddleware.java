@@ -13,10 +13,10 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client: its default schema, statement timeout and cluster. The client stores it,
- * in cookies or in the headers {@code schema}, {@code statement_timeout} and {@code cluster} (which
- * the JDBC driver derives from the URL's properties), so that any gateway can serve it and nothing
- * has to expire here. A cookie overrides the header.
+ * The session of a client: its default schema, statement timeout and cluster. The client stores the
+ * session, in cookies or in the headers {@code schema}, {@code statement_timeout} and {@code
+ * cluster} (which the JDBC driver derives from the URL's properties), so that any gateway can serve
+ * it and the server holds no state. A cookie overrides the header.
  */
 final class SessionMiddleware implements FlightServerMiddleware {
   static final Key<SessionMiddleware> KEY = Key.of("weir-session");
@@ -26,7 +26,10 @@ final class SessionMiddleware implements FlightServerMiddleware {
 
   private static final String CLUSTER_HEADER = "cluster";
 
-  /** Set for every client, so that its return shows whether the client stores cookies. */
+  /**
+   * Sent to every client, so that its presence in later requests shows that the client stores
+   * cookies.
+   */
   private static final String CLUSTER_COOKIE = "weir_cluster";
 
   /** Precedes the encoded name, which may be empty: some clients drop a cookie without a value. */
@@ -54,18 +57,18 @@ final class SessionMiddleware implements FlightServerMiddleware {
     return context.getMiddleware(KEY);
   }
 
-  /** Where the client wants unqualified names to be looked up; null when it has not said. */
+  /** Returns the namespace for unqualified names, or null if the client has not set one. */
   @Nullable String schema() {
     return schema;
   }
 
-  /** What the client has said for all of its statements. */
+  /** Returns the client's session settings. */
   ClientSession session() {
     return new ClientSession(
         schema == null ? "" : schema, ClientSession.millis(timeout), cluster());
   }
 
-  /** The selected cluster; empty for the default one. */
+  /** Returns the selected cluster, or an empty string for the default cluster. */
   String cluster() {
     return clusterOfCookie.isEmpty() && clusterOfHeader != null
         ? clusterOfHeader.strip()
@@ -73,9 +76,9 @@ final class SessionMiddleware implements FlightServerMiddleware {
   }
 
   /**
-   * Selects the cluster of later calls. Takes effect only before the response has begun.
+   * Selects the cluster for later calls. Only effective before the response headers are sent.
    *
-   * @param name empty: the cluster of the header, or else the default one
+   * @param name empty to fall back to the header's cluster, or else the default cluster
    */
   void setCluster(String name) {
     clusterOfCookie = name;
@@ -83,7 +86,8 @@ final class SessionMiddleware implements FlightServerMiddleware {
   }
 
   /**
-   * Without cookies a selection would be lost silently, and later queries would run elsewhere.
+   * Requires cookie support, without which a cluster selection would be lost silently and later
+   * queries would run on another cluster.
    *
    * @throws WeirException BAD_REQUEST if the client did not return the cookie
    */
@@ -124,7 +128,7 @@ final class SessionMiddleware implements FlightServerMiddleware {
         .encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The value of a cookie; empty if it is absent. */
+  /** Returns the value of a cookie, or an empty string if it is absent. */
   private static String cookie(CallHeaders incoming, String name) {
     if (!incoming.containsKey("cookie")) {
       return "";

@@ -51,8 +51,8 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts the calls of the Flight SQL protocol to those who answer them. What is thrown is translated
- * by {@link TranslatingProducer} around it.
+ * Dispatches Flight SQL calls to their handlers. The enclosing {@link TranslatingProducer}
+ * translates exceptions.
  */
 final class SqlProducer implements FlightSqlProducer {
   private static final String OPTION_SCHEMA = "schema";
@@ -194,7 +194,7 @@ final class SqlProducer implements FlightSqlProducer {
             answer);
   }
 
-  // Cancelling
+  // Cancellation
 
   @Override
   public void cancelFlightInfo(
@@ -329,7 +329,7 @@ final class SqlProducer implements FlightSqlProducer {
     catalog.primaryKeys(command, caller(context)).send(listener, allocator);
   }
 
-  // There are no foreign keys
+  // Foreign keys: not supported, so the results are empty
 
   @Override
   public FlightInfo getFlightInfoExportedKeys(
@@ -367,7 +367,7 @@ final class SqlProducer implements FlightSqlProducer {
     new AnswerRows(Schemas.GET_CROSS_REFERENCE_SCHEMA).send(listener, allocator);
   }
 
-  // The server
+  // Server information
 
   @Override
   public FlightInfo getFlightInfoSqlInfo(

@@ -32,10 +32,10 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statements and prepared statements. Changes are made when they are described. So are queries,
- * whose rows then wait a moment for their client: it spares the time in which the description is
- * made and travels to the client, and the ticket back. A ticket that is fetched later, again or
- * elsewhere runs its query anew.
+ * Handles the Flight SQL calls for statements and prepared statements. Updates execute during
+ * GetFlightInfo. Queries also start then, and their rows wait briefly for the client, which
+ * overlaps execution with describing the query and with the round trip to DoGet. A ticket that is
+ * fetched late, repeatedly or from another server reruns its query.
  */
 final class StatementCalls {
   private final FlightConfig config;
@@ -48,9 +48,11 @@ final class StatementCalls {
   private final SentRows sent;
 
   /**
-   * @param catalog where a table is looked for that rows are put into
-   * @param sent keeps rows that come in
-   * @param allocator of what is sent
+   * Creates the handler.
+   *
+   * @param catalog looks up the target table of an ingest
+   * @param sent stages incoming rows
+   * @param allocator allocates outgoing batches
    * @param streams threads that may block for as long as a client takes to read
    */
   StatementCalls(
@@ -71,7 +73,7 @@ final class StatementCalls {
         new PreparedStatements(config.preparedMaxPerPrincipal(), config.preparedIdleMillis());
   }
 
-  /** Describes a statement and says how to fetch its result; a change is made at once. */
+  /** Returns a statement's schema and ticket. An update is executed immediately instead. */
   FlightInfo info(
       Caller caller, String sql, SessionMiddleware client, FlightDescriptor descriptor) {
     ClientSession session = client.session();
@@ -92,7 +94,9 @@ final class StatementCalls {
     }
   }
 
-  /** Says how to fetch the result of a prepared statement with the parameters bound last. */
+  /**
+   * Returns the schema and ticket of a prepared statement with its most recently bound parameters.
+   */
   FlightInfo preparedInfo(
       Caller caller, ByteString handle, SessionMiddleware client, FlightDescriptor descriptor) {
     PreparedStatement statement = prepared.find(handle, caller);
@@ -108,24 +112,24 @@ final class StatementCalls {
     return info(ticket, SqlTypes.schemaOf(statement.columns()), descriptor);
   }
 
-  /** The schema of a statement's result. */
+  /** Returns the schema of a statement's result. */
   Schema schema(Caller caller, String sql, ClientSession session) {
     return SqlTypes.schemaOf(gateway.describe(request(caller, sql, session, List.of())).columns());
   }
 
-  /** The schema of a prepared statement's result. */
+  /** Returns the schema of a prepared statement's result. */
   Schema preparedSchema(Caller caller, ByteString handle) {
     return SqlTypes.schemaOf(prepared.find(handle, caller).columns());
   }
 
-  /** The ticket for a prepared statement whose client fetches by its handle. */
+  /** Returns the ticket for a prepared statement that the client fetches by handle. */
   StatementTicket preparedTicket(Caller caller, ByteString handle, SessionMiddleware client) {
     return prepared.find(handle, caller).ticket(client.cluster());
   }
 
   /**
-   * Prepares a statement. One that changes something has no columns: that is how the JDBC driver
-   * tells that it is to be executed as an update.
+   * Prepares a statement. An update gets an empty result schema, which is how the JDBC driver knows
+   * to execute it as an update.
    */
   ActionCreatePreparedStatementResult prepare(Caller caller, String sql, ClientSession session) {
     StatementDescription description = gateway.describe(request(caller, sql, session, List.of()));
@@ -147,7 +151,7 @@ final class StatementCalls {
     prepared.close(handle, caller);
   }
 
-  /** Binds the one row of {@code rows} to a prepared query. */
+  /** Binds the single row of {@code rows} to a prepared query. */
   void bind(Caller caller, ByteString handle, FlightStream rows) {
     PreparedStatement statement = prepared.find(handle, caller);
     int bound = 0;
@@ -158,7 +162,8 @@ final class StatementCalls {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
             "More than one row of parameters was bound to a query.",
-            "Bind one row, execute, and bind the next; batches are for updates.");
+            "Bind and execute one row at a time. Parameter batches are only supported "
+                + "for updates.");
       }
       if (batch.getRowCount() == 1) {
         statement.bind(Parameters.pack(batch), columns(caller, statement, batch));
@@ -166,7 +171,7 @@ final class StatementCalls {
     }
   }
 
-  /** The columns of a result can depend on the types of the parameters, which are the client's. */
+  /** Returns the result columns, which can depend on the parameter types that the client chose. */
   private List<ResultColumn> columns(
       Caller caller, PreparedStatement statement, VectorSchemaRoot row) {
     requireAll(statement, row);
@@ -181,12 +186,12 @@ final class StatementCalls {
     if (given != wanted) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the statement has " + wanted + " parameters and got " + given + " values",
-          "Bind a value to each ?; NULL is one.");
+          "the statement has " + wanted + " parameters but received " + given + " values",
+          "Bind a value, which may be NULL, to every ? placeholder.");
     }
   }
 
-  /** Runs a statement and answers how many rows it changed. */
+  /** Runs a statement and returns the number of affected rows. */
   long update(Caller caller, String sql, SessionMiddleware client) {
     QueryRequest request = request(caller, sql, client.session(), List.of());
     return execute(request, gateway.kind(request), client);
@@ -215,8 +220,8 @@ final class StatementCalls {
   }
 
   /**
-   * Runs a prepared statement for each row of parameters, in one commit where that comes to the
-   * same, or once when there are none.
+   * Runs a prepared statement once per row of parameters, in a single commit if that is equivalent.
+   * Runs it once if there are no parameters.
    */
   long updatePrepared(
       Caller caller, ByteString handle, SessionMiddleware client, FlightStream rows) {
@@ -241,7 +246,7 @@ final class StatementCalls {
     return changed;
   }
 
-  /** Puts rows into a table and answers how many they were. */
+  /** Loads rows into a table and returns their number. */
   long ingest(
       Caller caller, CommandStatementIngest command, ClientSession session, FlightStream rows) {
     List<String> columns = rows.getSchema().getFields().stream().map(Field::getName).toList();
@@ -251,8 +256,8 @@ final class StatementCalls {
   }
 
   /**
-   * Sends the result of a ticket, whose query runs on another thread: since it was described, or
-   * from now on. Returns at once.
+   * Streams the result of a ticket and returns immediately. The query runs on another thread, and
+   * is started now unless GetFlightInfo already started it.
    */
   void stream(Caller caller, StatementTicket ticket, ServerStreamListener listener) {
     if (!running.handOver(ticket, caller, run -> sinkOf(listener, run))) {
@@ -296,7 +301,7 @@ final class StatementCalls {
   private void run(RunningStatements.Run run) {
     StatementTicket ticket = run.ticket();
     AwaitedSink sink = run.sink();
-    // A client has to find the run until it was told how that ended.
+    // The run must stay registered until its outcome has been reported to the client.
     try (run) {
       try {
         List<@Nullable Object> parameters = Parameters.unpack(ticket.parameters(), allocator);
@@ -316,9 +321,9 @@ final class StatementCalls {
   }
 
   /**
-   * What a client gets that sent a change as a query, as ADBC's cursor does with every statement:
-   * it is done, and nothing is left to fetch. Making it only when it is fetched would lose it, for
-   * such a client never reads.
+   * Returns the FlightInfo for an update that was sent as a query, as ADBC's cursor does for every
+   * statement. It has no endpoints because the update has already run. Deferring the update to the
+   * fetch would lose it, since such clients never fetch.
    */
   private static FlightInfo changed(long rows, FlightDescriptor descriptor) {
     return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);

@@ -2,7 +2,7 @@ package dev.weir.engine.protocol.flight;
 
 import java.util.Set;
 
-/** Tells statements that answer rows from those that change something. */
+/** Distinguishes statements that return rows from updates. */
 final class StatementKind {
   private static final Set<String> ROWS =
       Set.of("SELECT", "VALUES", "FROM", "WITH", "SHOW", "DESCRIBE", "EXPLAIN", "SUMMARIZE");
@@ -10,8 +10,10 @@ final class StatementKind {
   private StatementKind() {}
 
   /**
-   * @param kind as the gateway describes it: {@code SELECT}, {@code CREATE TABLE}, {@code SHOW
-   *     TABLES}
+   * Returns whether statements of a kind return rows.
+   *
+   * @param kind as reported by the gateway, such as {@code SELECT}, {@code CREATE TABLE} or {@code
+   *     SHOW TABLES}
    */
   static boolean answersRows(String kind) {
     int space = kind.indexOf(' ');

@@ -17,14 +17,15 @@ import org.apache.arrow.flight.Ticket;
 import org.apache.arrow.flight.sql.impl.FlightSql.TicketStatementQuery;
 
 /**
- * What a client fetches a result with. It holds everything that is needed to run the statement, so
- * that any server can, as often as it is fetched; it gives no rights, the caller who fetches needs
- * them.
+ * The ticket with which a client fetches a result. It contains everything needed to run the
+ * statement, so any server can run it, any number of times. It grants no privileges: the fetching
+ * caller is authorized separately.
  *
- * @param id names the run, for cancelling and for finding one that has begun
- * @param sql one statement
- * @param session of the client who asked
- * @param parameters an Arrow IPC stream with one row; empty when there are none
+ * @param id identifies the run, for cancellation and for attaching to a run that has already
+ *     started
+ * @param sql a single statement
+ * @param session the settings of the client that requested the ticket
+ * @param parameters an Arrow IPC stream with one row; empty if there are no parameters
  */
 record StatementTicket(String id, String sql, ClientSession session, byte[] parameters) {
 
@@ -32,7 +33,7 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
     return new StatementTicket(UUID.randomUUID().toString(), sql, session, parameters);
   }
 
-  /** Whether every part is the same: a client can write what it likes into a ticket. */
+  /** Compares all fields, not only the ID, because a client can forge a ticket's contents. */
   boolean isSame(StatementTicket other) {
     return id.equals(other.id)
         && sql.equals(other.sql)
@@ -90,7 +91,7 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
   private static byte[] part(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > in.available()) {
-      throw new IOException("A part is longer than the ticket");
+      throw new IOException("A field length exceeds the size of the ticket");
     }
     return in.readNBytes(length);
   }
@@ -106,8 +107,8 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
   private static WeirException malformed(IOException cause) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "The ticket is not one of this server.",
-        "Fetch with the ticket of the FlightInfo that getFlightInfo answered.",
+        "The ticket is malformed or was not issued by Weir.",
+        "Use the ticket from the FlightInfo that getFlightInfo returned.",
         cause);
   }
 }

@@ -16,11 +16,11 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends batches to a client as fast as it takes them, and blocks while it does not. It must not run
- * on the thread of the call: that is the one on which gRPC says that the client is ready again.
+ * Sends batches to a Flight client, blocking while the client is not ready. Must not run on the
+ * gRPC call's thread, which delivers the readiness notification.
  */
 final class StreamSink implements BatchSink, AutoCloseable {
-  /** Larger batches are cut, so that one in flight does not hold much memory. */
+  /** Larger batches are split, so that a message in flight holds little memory. */
   private static final long MESSAGE_BYTES = 8L << 20;
 
   private final ServerStreamListener listener;
@@ -33,9 +33,11 @@ final class StreamSink implements BatchSink, AutoCloseable {
   private boolean ended;
 
   /**
-   * @param stalledMillisMax how long the client may take nothing
-   * @param run is cancelled when the client is gone, and looked at before each message: the engine
-   *     does not notice a cancel between two batches
+   * Creates the sink.
+   *
+   * @param stalledMillisMax how long the client may go without reading
+   * @param run cancelled when the client disconnects, and checked before each message because
+   *     DuckDB does not notice a cancellation between batches
    */
   StreamSink(
       ServerStreamListener listener,
@@ -80,7 +82,7 @@ final class StreamSink implements BatchSink, AutoCloseable {
     }
   }
 
-  /** Tells the client that it has all rows. */
+  /** Completes the stream. */
   @Override
   public void end() {
     if (!ended) {
@@ -89,7 +91,7 @@ final class StreamSink implements BatchSink, AutoCloseable {
     }
   }
 
-  /** Tells the client what went wrong, unless it has all rows: then nothing did for it. */
+  /** Fails the stream, unless it has already completed and the client has all rows. */
   void fail(Throwable failure) {
     if (!ended) {
       ended = true;
@@ -97,7 +99,7 @@ final class StreamSink implements BatchSink, AutoCloseable {
     }
   }
 
-  /** Gives back the buffers. The client must have been told how it ended. */
+  /** Releases the buffers. The stream must already be completed or failed. */
   @Override
   public void close() {
     if (root != null) {
@@ -110,14 +112,14 @@ final class StreamSink implements BatchSink, AutoCloseable {
     VectorSchemaRoot to = root;
     VectorLoader into = loader;
     if (to == null || into == null) {
-      throw new IllegalStateException("A batch came before the schema");
+      throw new IllegalStateException("Received a batch before the schema");
     }
     awaitClient();
     try (ArrowRecordBatch buffers = new VectorUnloader(batch).getRecordBatch()) {
       into.load(buffers);
     }
     listener.putNext();
-    // The message has its own hold on the buffers until it is written.
+    // Safe to clear: the message retains the buffers until it is written.
     to.clear();
   }
 
@@ -132,10 +134,10 @@ final class StreamSink implements BatchSink, AutoCloseable {
     if (result == WaitResult.TIMEOUT) {
       throw new WeirException(
           ErrorCode.DEADLINE_EXCEEDED,
-          "The client has taken nothing of the result for " + stalledMillisMax + " ms.",
-          "Read results to their end, or close them.");
+          "The client has not read from the result for " + stalledMillisMax + " ms.",
+          "Read each result to the end, or close it.");
     }
-    throw new WeirException(ErrorCode.CANCELLED, "The client has gone away.");
+    throw new WeirException(ErrorCode.CANCELLED, "The client disconnected.");
   }
 
   private static int rowsPerMessage(VectorSchemaRoot batch, int rows) {

@@ -3,7 +3,7 @@ package dev.weir.engine.protocol.flight;
 import org.apache.arrow.flight.SessionOptionValueVisitor;
 import org.jspecify.annotations.Nullable;
 
-/** The value of a session option that is text; null for any other. */
+/** Extracts the value of a string session option; returns null for other types. */
 final class TextOption implements SessionOptionValueVisitor<@Nullable String> {
   @Override
   public @Nullable String visit(String value) {

@@ -12,7 +12,7 @@ import org.apache.arrow.flight.Result;
 import org.apache.arrow.flight.SchemaResult;
 import org.apache.arrow.flight.Ticket;
 
-/** Turns whatever a producer throws into a status that clients can read. */
+/** Wraps a producer and translates its exceptions to Flight statuses. */
 record TranslatingProducer(FlightProducer producer) implements FlightProducer {
 
   @Override

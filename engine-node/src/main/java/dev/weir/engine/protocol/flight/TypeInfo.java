@@ -6,16 +6,16 @@ import org.apache.arrow.flight.sql.FlightSqlProducer.Schemas;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The types of Weir's SQL as ODBC and JDBC know them ({@code SQLGetTypeInfo}).
+ * A Weir SQL type as described to ODBC and JDBC clients ({@code SQLGetTypeInfo}).
  *
- * @param name in SQL
- * @param code of XDBC
- * @param size digits, characters or bytes at most; null when there is no such limit
- * @param quoted whether literals are in single quotes
- * @param parameters that the type takes, for people
- * @param unsigned null for types that are not numbers
+ * @param name the SQL type name
+ * @param code the XDBC type code
+ * @param size maximum number of digits, characters or bytes; null if unlimited
+ * @param quoted whether literals are enclosed in single quotes
+ * @param parameters display names of the type's parameters
+ * @param unsigned null for non-numeric types
  * @param scaleMax null for types without a scale
- * @param radix of the digits of size; null for types that are not numbers
+ * @param radix the radix in which {@code size} is counted; null for non-numeric types
  */
 record TypeInfo(
     String name,
@@ -29,7 +29,7 @@ record TypeInfo(
   private static final int NULLABLE = 1;
   private static final int SEARCHABLE_FULL = 3;
 
-  /** Codes of XDBC where they differ from those of java.sql. */
+  /** The XDBC type code of TIME. */
   private static final int XDBC_TIME = 92;
 
   private static final List<TypeInfo> ALL =
@@ -57,7 +57,7 @@ record TypeInfo(
           text("TIMESTAMP", Types.TIMESTAMP, 26),
           text("TIMESTAMP WITH TIME ZONE", Types.TIMESTAMP, 32));
 
-  /** The answer, in order of code. */
+  /** Returns the type information rows, ordered by type code. */
   static AnswerRows rows(@Nullable Integer code) {
     AnswerRows rows = new AnswerRows(Schemas.GET_TYPE_INFO_SCHEMA);
     ALL.stream()

@@ -7,12 +7,14 @@ import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** Reads how many rows a statement changed from its answer: the one column {@code count}. */
+/**
+ * Extracts the affected row count from a statement's result, whose single column is {@code count}.
+ */
 final class UpdateCount implements BatchSink {
   private boolean counts;
   private long rows;
 
-  /** Rows that were changed; 0 for a statement that changes none, as DDL does. */
+  /** Returns the number of affected rows; 0 for statements such as DDL. */
   long rows() {
     return rows;
   }

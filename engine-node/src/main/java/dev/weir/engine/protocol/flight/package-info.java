@@ -1,4 +1,4 @@
-/** The Arrow Flight SQL door: JDBC, ADBC and every other Flight SQL client. */
+/** The Arrow Flight SQL server, for JDBC, ADBC and other Flight SQL clients. */
 @NullMarked
 package dev.weir.engine.protocol.flight;
 
