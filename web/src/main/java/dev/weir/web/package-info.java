@@ -1,4 +1,4 @@
-/** The web part: REST API and content of the app. */
+/** The web component: the REST API and the content shown in the web UI. */
 @NullMarked
 package dev.weir.web;
 

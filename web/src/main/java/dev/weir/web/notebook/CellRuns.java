@@ -17,7 +17,7 @@ import dev.weir.web.api.StartedCell;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs single cells for people who read or write a notebook. Thread-safe. */
+/** Runs individual notebook cells interactively. Thread-safe. */
 final class CellRuns {
   private static final Logger LOG = LoggerFactory.getLogger(CellRuns.class);
 
@@ -32,10 +32,11 @@ final class CellRuns {
   }
 
   /**
-   * Starts a cell.
+   * Starts a cell's query.
    *
-   * @param kept whether its result stays with the notebook
-   * @throws WeirException as {@link PreparedCell#of} and {@link QueryGateway#submit}
+   * @param kept whether to store the result with the notebook
+   * @throws WeirException for the same reasons as {@link PreparedCell#of} and {@link
+   *     QueryGateway#submit}
    */
   StartedCell start(Caller caller, Slug slug, NotebookSpec spec, String name, boolean kept) {
     PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
@@ -71,8 +72,8 @@ final class CellRuns {
               System.currentTimeMillis(),
               document.finish()));
     } catch (WeirException e) {
-      // Who ran it has seen it; only the next visitor has to run it again.
-      LOG.atWarn().addKeyValue("query", query.id()).setCause(e).log("result not kept");
+      // Not fatal: the caller already has the result, and later viewers can rerun the cell.
+      LOG.atWarn().addKeyValue("query", query.id()).setCause(e).log("failed to store cell result");
       return;
     }
     news.tell(

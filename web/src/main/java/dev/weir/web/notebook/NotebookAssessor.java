@@ -25,15 +25,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Finds everything that is wrong in a notebook. A statement that does not run is not: a notebook
- * may hold unfinished work, so the failure goes into its status. Thread-safe.
+ * Validates a notebook. An invalid statement is reported in the status instead of as a problem,
+ * because a notebook may contain unfinished work. Thread-safe.
  */
 final class NotebookAssessor {
   private final Function<QueryRequest, StatementDescription> describer;
   private final String publicUrl;
 
   /**
-   * @param describer asks the gateway
+   * Creates the validator.
+   *
+   * @param describer describes a statement through the gateway
+   * @param publicUrl base URL of the web UI, without a trailing slash
    */
   NotebookAssessor(Function<QueryRequest, StatementDescription> describer, String publicUrl) {
     this.describer = describer;
@@ -77,7 +80,7 @@ final class NotebookAssessor {
       Cell cell = spec.cells().get(i);
       if (cell.sql() != null && !cell.sql().isBlank()) {
         CellStatement statement = CellStatement.of(spec, cell, tables);
-        // With parameters it can only be described once they have values.
+        // A statement with parameters cannot be described until they have values.
         rows.put(
             cell.name(),
             statement.parameters().isEmpty()

@@ -30,14 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Comments on the cells of notebooks. Everybody who may read a notebook may comment on its cells.
+ * Manages comments on notebook cells. Any user who may view a notebook may comment on it.
  * Thread-safe.
  */
 public final class NotebookComments {
-  /** A longer text is refused. */
+  /** Maximum length of a comment in characters. */
   public static final int LETTERS_MAX = 5_000;
 
-  /** A notebook has no more of them. */
+  /** Maximum number of comments per notebook. */
   public static final int COMMENTS_MAX = 5_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(NotebookComments.class);
@@ -63,7 +63,7 @@ public final class NotebookComments {
   }
 
   /**
-   * All comments on a notebook, the oldest first.
+   * Lists a notebook's comments, oldest first.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -75,10 +75,10 @@ public final class NotebookComments {
   }
 
   /**
-   * Says something about a cell, or answers a thread, which is open again then.
+   * Adds a comment to a cell or a reply to a thread. A reply reopens a resolved thread.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED; BAD_REQUEST, also when it asks
-   *     somebody to look who may not see the notebook
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED, or BAD_REQUEST, for example if the
+   *     comment mentions a user who may not view the notebook
    */
   public CommentAnswer add(Caller caller, String slug, @Nullable CommentRequest request) {
     ContentSummary notebook = open(caller, slug);
@@ -89,8 +89,8 @@ public final class NotebookComments {
     String cell = first == null ? cell(notebook, request) : first.cell();
     if (comments.count(caller.tenant(), notebook.key().slug()) >= COMMENTS_MAX) {
       throw refused(
-          "The notebook has " + COMMENTS_MAX + " comments, the most that one can have.",
-          "Delete threads that are settled.");
+          "The notebook has reached the limit of " + COMMENTS_MAX + " comments.",
+          "Delete resolved threads.");
     }
     NotebookComment comment =
         new NotebookComment(
@@ -109,7 +109,7 @@ public final class NotebookComments {
   }
 
   /**
-   * Settles a thread, or opens it again.
+   * Resolves or reopens a thread.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -120,10 +120,10 @@ public final class NotebookComments {
   }
 
   /**
-   * Deletes a comment; with the first of a thread the whole of it.
+   * Deletes a comment. Deleting a thread's first comment deletes the whole thread.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED for those of others in somebody
-   *     else's notebook
+   * @throws WeirException RESOURCE_NOT_FOUND, or PERMISSION_DENIED unless the caller wrote the
+   *     comment or owns the notebook
    */
   public void delete(Caller caller, String slug, String id) {
     ContentSummary notebook = open(caller, slug);
@@ -132,17 +132,17 @@ public final class NotebookComments {
     if (!isDeletable(caller, notebook, comment)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "The comment is " + Ids.name(comment.author()) + "'s.",
-          "Ask them, or " + notebook.owner() + ", whose notebook it is.");
+          "You cannot delete a comment by " + Ids.name(comment.author()) + ".",
+          "Ask its author or the notebook's owner, " + notebook.owner() + ".");
     }
     comments.delete(comment);
     tell(notebook);
   }
 
   /**
-   * Who can be asked to look, by name.
+   * Lists the users who can be mentioned, sorted by name.
    *
-   * @param text that their names contain, in any case; empty: anybody
+   * @param text case-insensitive substring of the name; empty to match all users
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public List<PersonAnswer> findPeople(Caller caller, String slug, String text) {
@@ -188,7 +188,8 @@ public final class NotebookComments {
     }
     if (text.length() > LETTERS_MAX) {
       throw refused(
-          "The comment has " + text.length() + " characters.", "Use at most " + LETTERS_MAX + ".");
+          "The comment is too long: " + text.length() + " characters.",
+          "Use at most " + LETTERS_MAX + " characters.");
     }
     return text;
   }
@@ -197,13 +198,19 @@ public final class NotebookComments {
     String cell = request == null ? null : request.cell();
     if (cell == null || !cell.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
       throw refused(
-          "The comment names no cell of the notebook '" + notebook.key().slug() + "'.",
-          "Send {\"cell\": \"NAME\", \"text\": \"…\"}, or the 'thread' that it answers.");
+          "The comment does not specify a valid cell of the notebook '"
+              + notebook.key().slug()
+              + "'.",
+          "Send {\"cell\": \"NAME\", \"text\": \"…\"}, or set 'thread' to reply to a "
+              + "comment.");
     }
     return cell;
   }
 
-  /** People whose names stand behind an {@code @}. Everything else behind one is only text. */
+  /**
+   * Returns the IDs of the users mentioned with {@code @}. A name that matches no user is plain
+   * text.
+   */
   private List<String> mentioned(ContentSummary notebook, String text) {
     if (text.indexOf('@') < 0) {
       return List.of();
@@ -215,8 +222,9 @@ public final class NotebookComments {
     for (Caller person : asked) {
       if (!notebook.mayRead(person)) {
         throw refused(
-            person.principal() + " may not see the notebook.",
-            "Share it with one of their roles first, or write the name without '@'.");
+            person.principal() + " does not have access to the notebook.",
+            "Share the notebook with one of their roles first, or write the name "
+                + "without '@'.");
       }
     }
     return asked.stream().map(Caller::id).toList();
@@ -248,12 +256,15 @@ public final class NotebookComments {
         isDeletable(caller, notebook, comment));
   }
 
-  /** Pages that are not told see it when they are opened again. */
+  /**
+   * Notifies open pages on a best-effort basis. A page that misses the event sees the change when
+   * reloaded.
+   */
   private void tell(ContentSummary notebook) {
     try {
       news.tell(notebook.key().tenant(), notebook.key().slug(), "{\"type\":\"comments\"}");
     } catch (WeirException e) {
-      LOG.atDebug().setCause(e).log("pages not told of a comment");
+      LOG.atDebug().setCause(e).log("failed to publish comment event");
     }
   }
 
@@ -261,7 +272,7 @@ public final class NotebookComments {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
         "The notebook has no comment '" + id + "'.",
-        "Somebody may have deleted it: read the comments again.");
+        "The comment may have been deleted. Reload the comments.");
   }
 
   private static WeirException refused(String what, String hint) {

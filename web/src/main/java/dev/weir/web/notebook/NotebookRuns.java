@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What became of notebooks that ran, by themselves or cell by cell. Thread-safe. */
+/** Reads the stored results of background notebook runs and of individual cells. Thread-safe. */
 final class NotebookRuns {
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final NotebookRunRepository runs;
@@ -49,9 +49,9 @@ final class NotebookRuns {
   }
 
   /**
-   * The last run with those of its results that the caller may see.
+   * Returns the last background run, with only the results that the caller may see.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND when it has not run yet
+   * @throws WeirException RESOURCE_NOT_FOUND if the notebook has not run yet
    */
   NotebookRunAnswer read(Caller caller, String slug) {
     NotebookRun run =
@@ -60,8 +60,8 @@ final class NotebookRuns {
                 () ->
                     new WeirException(
                         ErrorCode.RESOURCE_NOT_FOUND,
-                        "The notebook '" + slug + "' has not run by itself yet.",
-                        "Give it a schedule, or open it and run its cells."));
+                        "The notebook '" + slug + "' has no scheduled or triggered run yet.",
+                        "Add a schedule, or open the notebook and run its cells."));
     return new NotebookRunAnswer(
         run.job(),
         Ids.name(run.owner()),
@@ -72,8 +72,8 @@ final class NotebookRuns {
   }
 
   /**
-   * The last result of each cell, whoever or whatever ran it, of those that the caller may see as
-   * in {@link #read}.
+   * Returns each cell's newest result that the caller may see, from either a background run or an
+   * individual cell run.
    */
   List<CellRun> readResults(Caller caller, String slug) {
     OutputGuard.Check check = guard.forViewer(caller);
@@ -87,7 +87,7 @@ final class NotebookRuns {
     return List.copyOf(newest.values());
   }
 
-  /** What somebody gave a cell who ran it last, when the caller may see it. */
+  /** Returns the result of the cell's last individual run, if the caller may see it. */
   List<CellRun> readResult(Caller caller, String slug, String cell) {
     return results.find(caller.tenant(), slug, cell).stream()
         .flatMap(
@@ -111,11 +111,11 @@ final class NotebookRuns {
     try {
       return JSON.readValue(document, new TypeReference<List<CellRun>>() {});
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored run cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored notebook run", e);
     }
   }
 
-  /** Puts the last and the next run into the status of a notebook. */
+  /** Adds the last and next run to a notebook's status. */
   void addTo(Caller caller, ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     Optional<NotebookRun> last = runs.findWithoutResults(key.tenant(), key.slug());
@@ -138,10 +138,12 @@ final class NotebookRuns {
             .next(clock.instant())
             .ifPresent(next -> status.put("nextRunTime", text(next)));
       } catch (WeirException e) {
-        // Releases before this one took any text.
-        status.put("lastError", "It never runs: " + e.getMessage());
+        // Older releases did not validate schedules.
+        status.put(
+            "lastError",
+            "The notebook will not run because its schedule is invalid: " + e.getMessage());
       } catch (JsonProcessingException e) {
-        throw new IllegalStateException("a stored schedule cannot be read", e);
+        throw new IllegalStateException("failed to parse a stored schedule", e);
       }
     }
   }

@@ -30,7 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Notebooks: list, read, store, delete. Thread-safe. */
+/** Lists, reads, stores, deletes and runs notebooks. Thread-safe. */
 public final class NotebookService {
   private final ContentShelf<Notebook, StoredContent> shelf;
   private final NotebookRuns runs;
@@ -54,17 +54,17 @@ public final class NotebookService {
     this.comments = comments;
   }
 
-  /** Where people write them at the same time. */
+  /** Returns the collaborative editing service. */
   public SharedNotebooks together() {
     return together;
   }
 
-  /** What people say about them. */
+  /** Returns the comment service. */
   public NotebookComments comments() {
     return comments;
   }
 
-  /** Every notebook of the tenant, by title. */
+  /** Lists the notebooks that the caller may view, sorted by title. */
   public List<NotebookSummary> list(Caller caller) {
     Set<String> favourites = shelf.listFavourites(caller);
     return shelf.list(caller).stream()
@@ -73,7 +73,7 @@ public final class NotebookService {
   }
 
   /**
-   * One notebook; the visit is noted.
+   * Returns a notebook and records the visit.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -81,18 +81,18 @@ public final class NotebookService {
     return answer(caller, shelf.read(caller, slug));
   }
 
-  /** As {@link #read}, but records neither a visit nor an audit entry. For reconcilers. */
+  /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
   public NotebookAnswer readWithoutVisit(Caller caller, String slug) {
     return answer(caller, shelf.readWithoutVisit(caller, slug));
   }
 
   /**
-   * Checks and stores a notebook.
+   * Validates and stores a notebook. On failure the stored version is unchanged.
    *
-   * @param json the resource
-   * @param version that the caller has read; empty: any
-   * @throws WeirException INVALID_RESOURCE with every problem, TABLE_NOT_FOUND when all of them are
-   *     tables that are not there, PERMISSION_DENIED, COMMIT_CONFLICT: the old one stays
+   * @param json the Notebook resource
+   * @param version the expected current version; empty to overwrite any version
+   * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
    */
   public NotebookAnswer put(Caller caller, String slug, String json, OptionalLong version) {
     Slug name = Slug.parse(slug);
@@ -105,10 +105,10 @@ public final class NotebookService {
   }
 
   /**
-   * Whether {@link #put} would be refused; nothing is stored.
+   * Performs a dry run of {@link #put}.
    *
-   * @param json the resource
-   * @throws WeirException as {@link #put} does
+   * @param json the Notebook resource
+   * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, String slug, String json) {
     shelf.check(caller, Slug.parse(slug), json);
@@ -126,8 +126,8 @@ public final class NotebookService {
   }
 
   /**
-   * The versions of a notebook, the newest first, each with its author and its time. All changes
-   * that are saved within the same five minutes make one version.
+   * Lists a notebook's versions with author and time, newest first. Changes saved within the same
+   * five minutes form one version.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -136,7 +136,7 @@ public final class NotebookService {
   }
 
   /**
-   * The resource of one version.
+   * Returns a saved version of the resource.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -145,9 +145,9 @@ public final class NotebookService {
   }
 
   /**
-   * The last time that a notebook ran by itself, with its results.
+   * Returns the notebook's last background run with its results.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND when it has not, PERMISSION_DENIED
+   * @throws WeirException RESOURCE_NOT_FOUND if there is none, PERMISSION_DENIED
    */
   public NotebookRunAnswer readRun(Caller caller, String slug) {
     Slug name = Slug.parse(slug);
@@ -156,9 +156,9 @@ public final class NotebookService {
   }
 
   /**
-   * The last result of each cell that the caller may see.
+   * Returns the latest cell results that the caller may see.
    *
-   * @param cell null: all; else only what somebody gave it who ran it
+   * @param cell null for all cells; otherwise the cell whose last individual run is returned
    * @throws WeirException PERMISSION_DENIED
    */
   public List<CellRun> readResults(Caller caller, String slug, @Nullable String cell) {
@@ -170,7 +170,7 @@ public final class NotebookService {
   }
 
   /**
-   * Cells that the caller runs in the background, and those of which that failed.
+   * Lists the caller's queued, running and failed background cells.
    *
    * @throws WeirException PERMISSION_DENIED
    */
@@ -181,14 +181,14 @@ public final class NotebookService {
   }
 
   /**
-   * Runs a cell with the rights of the caller. What somebody runs who may change the notebook stays
-   * with it.
+   * Runs a cell with the caller's privileges. The result is stored with the notebook if the caller
+   * may edit it.
    *
-   * @param json the resource as the caller has it, saved or not, with the values of parameters as
-   *     their defaults; cells that the query does not need may be left out
-   * @param background whether it is left to the workers
-   * @throws WeirException INVALID_RESOURCE, RESOURCE_NOT_FOUND for the cell, QUEUE_FULL,
-   *     PERMISSION_DENIED in the background for who may not change the notebook
+   * @param json the caller's copy of the resource, possibly unsaved, with parameter values set as
+   *     defaults; cells that the query does not reference may be omitted
+   * @param background whether to run the cell as a job
+   * @throws WeirException INVALID_RESOURCE, RESOURCE_NOT_FOUND for an unknown cell, QUEUE_FULL, or
+   *     PERMISSION_DENIED for a background run by a user who may not edit the notebook
    */
   public StartedCell run(Caller caller, String slug, String cell, String json, boolean background) {
     Slug name = Slug.parse(slug);
@@ -204,21 +204,20 @@ public final class NotebookService {
     if (!kept) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Only who may change a notebook runs its cells in the background: it keeps the results.",
-          "Run the cell without that, or save a copy of the notebook.");
+          "Running a cell in the background requires permission to edit the notebook, "
+              + "which stores the result.",
+          "Run the cell in the foreground, or save a copy of the notebook.");
     }
     return backgroundCells.start(caller, name, notebook.getSpec(), cell);
   }
 
-  /**
-   * Puts the last and the next run into the status of a notebook, of which another copy is kept.
-   */
+  /** Adds the last and next run to the status of a notebook resource that is stored elsewhere. */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
     runs.addTo(
         caller, new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
   }
 
-  /** Lets comments follow cells that have another name now. */
+  /** Returns the update that moves comments to renamed cells. */
   private StoredBeside renamed(StoredContent old, Notebook next) {
     return NotebookCommentRepository.renamed(
         old.key(),

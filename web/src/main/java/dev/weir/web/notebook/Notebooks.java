@@ -20,18 +20,20 @@ import dev.weir.web.collaboration.SharedNotebooks;
 import dev.weir.web.content.ContentShelf;
 import java.time.InstantSource;
 
-/** Wires what notebooks are for: their service, and reports of them. */
+/** Creates the notebook service and the notebook chart source for reports. */
 public final class Notebooks {
   private Notebooks() {}
 
-  /** What reports show of them. */
+  /** Creates the source from which reports load notebook charts. */
   public static ChartSource reports(QueryGateway gateway, ContentCache<StoredContent> cache) {
     return new NotebookReports(gateway, cache);
   }
 
   /**
-   * @param publicUrl how a browser reaches the app, no slash at the end
-   * @param coordination has the jobs, and carries messages between web servers
+   * Creates the notebook service.
+   *
+   * @param publicUrl base URL of the web UI, without a trailing slash
+   * @param coordination provides the job queue and messaging between web servers
    */
   public static NotebookService create(
       QueryGateway gateway,

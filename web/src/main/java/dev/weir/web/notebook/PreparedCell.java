@@ -14,18 +14,18 @@ import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.web.api.StartedCell;
 
 /**
- * A query cell of a notebook, ready to be run.
+ * A notebook query cell that is ready to run.
  *
- * @param cell as the notebook has it
- * @param statement that is sent for it
- * @param request to run that
+ * @param cell the cell as defined in the notebook
+ * @param statement the SQL generated for the cell
+ * @param request the gateway request that runs the statement
  */
 record PreparedCell(Cell cell, CellStatement statement, QueryRequest request) {
   /**
-   * The cell of that name.
+   * Prepares the named cell.
    *
-   * @param spec as the caller has it; the defaults of its parameters are their values
-   * @throws WeirException RESOURCE_NOT_FOUND when there is no such query cell
+   * @param spec the caller's copy of the notebook, whose parameter defaults are used as values
+   * @throws WeirException RESOURCE_NOT_FOUND if there is no such query cell
    */
   static PreparedCell of(
       QueryGateway gateway, Caller caller, Slug slug, NotebookSpec spec, String name) {
@@ -38,7 +38,7 @@ record PreparedCell(Cell cell, CellStatement statement, QueryRequest request) {
                     new WeirException(
                         ErrorCode.RESOURCE_NOT_FOUND,
                         "The notebook has no query cell '" + name + "'.",
-                        "Send the notebook with the cell in it."));
+                        "Include the cell in the notebook that you send."));
     CellStatement statement =
         CellStatement.of(
             spec, cell, CellStatement.tables(gateway::describe, caller, spec.namespace()));
@@ -50,7 +50,7 @@ record PreparedCell(Cell cell, CellStatement statement, QueryRequest request) {
     return String.valueOf(cell.sql());
   }
 
-  /** The answer when it has begun. */
+  /** Builds the response for the started query. */
   StartedCell started(QueryStatus query) {
     return new StartedCell(query, statement.reads(), statement.values(), statement.lettersAhead());
   }

@@ -12,9 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the gateway what statements return, and remembers the answers for a while: a notebook is
- * stored after each pause of those who write it, and few of its cells have changed by then.
- * Thread-safe.
+ * Briefly caches statement descriptions from the gateway. A notebook is autosaved after every pause
+ * in typing, when few of its cells have changed. Thread-safe.
  */
 final class RecentDescriptions implements Function<QueryRequest, StatementDescription> {
   private static final Duration REMEMBERED = Duration.ofSeconds(30);
@@ -28,7 +27,7 @@ final class RecentDescriptions implements Function<QueryRequest, StatementDescri
     this.gateway = gateway;
   }
 
-  /** One of the two. */
+  /** Either a description or the error that the statement caused. */
   private record Answer(
       @Nullable StatementDescription description, @Nullable WeirException refusal) {}
 
@@ -50,7 +49,7 @@ final class RecentDescriptions implements Function<QueryRequest, StatementDescri
       return new Answer(gateway.describe(request), null);
     } catch (WeirException e) {
       if (e.code().httpStatus() >= 500) {
-        // No answer, and perhaps another one in a moment.
+        // Do not cache server errors, which may be transient.
         throw e;
       }
       return new Answer(null, e);

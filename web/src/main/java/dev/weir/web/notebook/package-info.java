@@ -1,4 +1,4 @@
-/** Notebooks. */
+/** Notebook storage, cell execution and comments. */
 @NullMarked
 package dev.weir.web.notebook;
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A gateway whose stored results and errors pass {@link OutputGuard}. A new statement needs no such
- * check: it is authorized when it runs. Thread-safe.
+ * A query gateway that checks access to stored results and errors with {@link OutputGuard}. New
+ * statements need no such check because they are authorized when they run. Thread-safe.
  */
 public final class GuardedGateway extends ForwardingQueryGateway {
   private final OutputGuard guard;

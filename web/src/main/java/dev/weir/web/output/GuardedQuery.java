@@ -11,9 +11,9 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A query of the viewer, whose permissions are checked at each read of its output. */
+/** A query handle that rechecks the viewer's permissions on every read of its output. */
 record GuardedQuery(QueryHandle query, OutputGuard guard, Caller viewer) implements QueryHandle {
-  /** The status without its error text and warnings if the viewer may not see them. */
+  /** Removes the error message and warnings from a status if the viewer may not see them. */
   static QueryStatus redact(QueryStatus status, OutputGuard.Check check, Caller viewer) {
     boolean hasText = status.error() != null || !status.warnings().isEmpty();
     return !hasText || check.allows(status, viewer.id()) ? status : hidden(status);

@@ -13,7 +13,7 @@ import dev.weir.contracts.query.TableUseLog;
 import java.io.IOException;
 import java.util.List;
 
-/** What the gateway says as JSON. A newer gateway may say more: that is left out. */
+/** Parses the JSON payloads of gateway responses, ignoring fields added by newer gateways. */
 final class Documents {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
@@ -45,8 +45,8 @@ final class Documents {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.INTERNAL,
-          "the gateway's answer cannot be read: " + e.getMessage(),
-          "Give all parts of the warehouse the same version.",
+          "failed to parse the gateway's response: " + e.getMessage(),
+          "Run the same Weir version on all components of the warehouse.",
           e);
     }
   }

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Which of several gateways a principal's queries go to: the same one from every web server,
- * because a query, its result and what was sent for it are known to the gateway that took it.
- * Rendezvous hashing (Thaler, Ravishankar 1998): a gateway that comes or goes moves only its share.
- * Pure.
+ * Routes a principal's queries to the same gateway from every web server, because only the
+ * accepting gateway knows a query, its result and its uploads. Uses rendezvous hashing (Thaler and
+ * Ravishankar, 1998), so adding or removing a gateway moves only that gateway's share. Pure
+ * functions.
  */
 final class GatewayChoice {
   private GatewayChoice() {}
 
-  /** All of {@code gateways}, the one to ask first in front. */
+  /** Sorts {@code gateways} in order of preference for the principal. */
   static List<String> inOrder(String tenant, String principal, List<String> gateways) {
     return gateways.stream()
         .sorted(
@@ -28,7 +28,7 @@ final class GatewayChoice {
   private static long weight(String text) {
     CRC32C sum = new CRC32C();
     sum.update(text.getBytes(StandardCharsets.UTF_8));
-    // A checksum of similar texts is similar; multiplying spreads it (Knuth's multiplicative hash).
+    // Similar strings have similar checksums, so spread them with Knuth's multiplicative hash.
     return (sum.getValue() * 0x9E3779B97F4A7C15L) >>> 1;
   }
 }

@@ -38,7 +38,7 @@ final class GatewayFailures {
 
   private GatewayFailures() {}
 
-  /** Whether the statement certainly changes nothing. */
+  /** Returns whether the statement is known to be read-only. */
   static boolean isReadOnly(String sql) {
     SqlLexer lexer = new SqlLexer(sql);
     Token first = lexer.next();
@@ -49,9 +49,10 @@ final class GatewayFailures {
   }
 
   /**
-   * The gateway's own error, or UNAVAILABLE or COMMIT_STATE_UNKNOWN if the gateway was lost.
+   * Returns the gateway's own error, or UNAVAILABLE or COMMIT_STATE_UNKNOWN if the connection was
+   * lost.
    *
-   * @param readOnly whether the interrupted work cannot have changed anything
+   * @param readOnly whether the interrupted work cannot have modified data
    */
   static WeirException of(StatusException failure, boolean readOnly) {
     if (!isConnectionLost(failure)) {

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The gateways that there are, each with a channel that is kept. Thread-safe. */
+/** Tracks the warehouse's gateway pods and caches a gRPC channel to each. Thread-safe. */
 public final class GatewayPods implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
   private static final long KNOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -29,11 +29,13 @@ public final class GatewayPods implements AutoCloseable {
   private long knownSince;
 
   /**
-   * @param ready addresses of all gateways that take queries, asked once a second at most
-   * @param all addresses of those and of others that may have queries, as those that end; they need
-   *     not answer
-   * @param channels makes the channel to an address
-   * @param token that gateways ask for
+   * Creates the tracker.
+   *
+   * @param ready supplies the addresses of gateways that accept queries; cached for a second
+   * @param all supplies all gateway addresses, including terminating or unreachable pods that may
+   *     still hold queries
+   * @param channels creates the channel to an address
+   * @param token the internal token that gateways require
    */
   public GatewayPods(
       Supplier<List<String>> ready,
@@ -46,7 +48,7 @@ public final class GatewayPods implements AutoCloseable {
     this.token = token;
   }
 
-  /** Every gateway that takes queries, the caller's own first; none at times. */
+  /** Returns the ready gateways in the caller's order of preference. May be empty. */
   synchronized List<QueryDoorBlockingV2Stub> inOrder(Caller caller) {
     look();
     return GatewayChoice.inOrder(caller.tenant(), caller.principal(), ready).stream()
@@ -54,13 +56,15 @@ public final class GatewayPods implements AutoCloseable {
         .toList();
   }
 
-  /** Every gateway, those too that take no queries. */
+  /** Returns all gateways, including those that are not ready. */
   synchronized List<QueryDoorBlockingV2Stub> all() {
     look();
     return Stream.concat(ready.stream(), others.stream()).map(this::stub).toList();
   }
 
-  /** Those that take none: they end, begin, or are lost. */
+  /**
+   * Returns the gateways that are not ready because they are starting, terminating or unreachable.
+   */
   synchronized List<QueryDoorBlockingV2Stub> others() {
     look();
     return others.stream().map(this::stub).toList();
@@ -76,7 +80,7 @@ public final class GatewayPods implements AutoCloseable {
     }
   }
 
-  /** Calls under way end by themselves. */
+  /** Shuts down channels to gateways that no longer exist. Calls in progress run to completion. */
   private void forgetTheRest() {
     open.entrySet()
         .removeIf(

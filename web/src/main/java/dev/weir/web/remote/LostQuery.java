@@ -6,7 +6,7 @@ import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 
-/** What is said of a query whose gateway is gone. Pure. */
+/** Builds the failed status of a query whose gateway was lost. Pure functions. */
 final class LostQuery {
   private LostQuery() {}
 

@@ -16,7 +16,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;
 
-/** Requests as the messages of the gateway's door. Pure. */
+/** Converts query requests to the gateway's gRPC messages. Pure functions. */
 final class QuestionWriter {
   private QuestionWriter() {}
 
@@ -94,7 +94,9 @@ final class QuestionWriter {
       case LocalDateTime time -> built.setLocalDateTime(time.toString()).build();
       case Instant instant -> built.setInstant(instant.toString()).build();
       case byte[] binary -> built.setBinary(ByteString.copyFrom(binary)).build();
-      default -> throw new IllegalArgumentException("no value of a query: " + value.getClass());
+      default ->
+          throw new IllegalArgumentException(
+              "unsupported query parameter type: " + value.getClass());
     };
   }
 }

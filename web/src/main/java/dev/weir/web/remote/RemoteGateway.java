@@ -25,16 +25,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The gateways of a warehouse as one. Thread-safe. */
+/**
+ * A client that presents all gateways of a warehouse as a single {@link QueryGateway}. Thread-safe.
+ */
 public final class RemoteGateway implements QueryGateway {
-  /** Of a gateway that may not be there at all. */
+  /** Deadline for calls to a gateway that may be unreachable. */
   private static final long FIND_SECONDS = 2;
 
   private final GatewayPods pods;
   private final TakingGateway taking;
 
   /**
-   * @param patience how long a query waits for a gateway that takes it
+   * Creates the client.
+   *
+   * @param patience how long a query waits for a gateway to accept it
    */
   public RemoteGateway(GatewayPods pods, Duration patience) {
     this.pods = pods;
@@ -70,7 +74,10 @@ public final class RemoteGateway implements QueryGateway {
         door -> Documents.description(door.describe(QuestionWriter.question(request)).getJson()));
   }
 
-  /** Asked of all: a query may be from before a gateway came or went, or somebody else's. */
+  /**
+   * Searches all gateways, because the query may predate a routing change or belong to another
+   * user.
+   */
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     QueryName name =
@@ -91,7 +98,10 @@ public final class RemoteGateway implements QueryGateway {
     return Optional.empty();
   }
 
-  /** What a gateway knows of a query; nothing when it does not answer. */
+  /**
+   * Reads a query's status from one gateway. Returns empty if the query is unknown or the gateway
+   * is unreachable.
+   */
   private static Optional<QueryDocument> read(QueryDoorBlockingV2Stub gateway, QueryName name) {
     try {
       return Optional.of(gateway.read(name));
@@ -109,7 +119,7 @@ public final class RemoteGateway implements QueryGateway {
     return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
   }
 
-  /** Of the gateways that answer. */
+  /** Merges the histories of all reachable gateways. */
   @Override
   public List<QueryStatus> history(Caller caller, int limit) {
     HistoryRequest request =
@@ -133,7 +143,7 @@ public final class RemoteGateway implements QueryGateway {
         .toList();
   }
 
-  /** Of the gateways that answer; one of an older version does not. */
+  /** Collects usage from all reachable gateways, skipping older versions that lack this call. */
   @Override
   public List<TableUseLog> uses(Map<String, Long> known) {
     UsesRequest request = UsesRequest.newBuilder().putAllKnown(known).build();

@@ -21,13 +21,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A query that a gateway in another process knows. */
+/** A handle for a query on a gateway in another process. */
 final class RemoteQuery implements QueryHandle {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteQuery.class);
 
-  /**
-   * For so long, what a gateway has said is how the query is now: whoever found it need not ask.
-   */
+  /** How long a fetched status is reused, which saves a second call right after a lookup. */
   private static final long NOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final QueryDoorBlockingV2Stub gateway;
@@ -95,7 +93,7 @@ final class RemoteQuery implements QueryHandle {
       } catch (StatusException e) {
         throw failure(e);
       } finally {
-        news.cancel("no longer waited for", null);
+        news.cancel("the caller stopped waiting", null);
       }
     }
     return status();
@@ -113,11 +111,13 @@ final class RemoteQuery implements QueryHandle {
     Thread.ofVirtual().name("query-news").start(() -> tell(news, listener, closed));
     return () -> {
       closed.set(true);
-      news.cancel("no longer followed", null);
+      news.cancel("the subscription was closed", null);
     };
   }
 
-  /** A gateway that is lost in the middle ends its queries; whoever follows is told so. */
+  /**
+   * Forwards status updates to the listener. If the gateway is lost, reports the query as failed.
+   */
   private void tell(
       BlockingClientCall<?, QueryDocument> news,
       Consumer<QueryStatus> listener,
@@ -178,7 +178,7 @@ final class RemoteQuery implements QueryHandle {
       Thread.currentThread().interrupt();
       throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");
     } finally {
-      pieces.cancel("no longer read", null);
+      pieces.cancel("the caller stopped reading", null);
     }
   }
 }

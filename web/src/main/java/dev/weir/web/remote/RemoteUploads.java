@@ -19,14 +19,16 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 
-/** Sends files on to the gateway of their caller, as fast as it takes them. */
+/** Streams uploaded files to the caller's gateway, with backpressure. */
 public final class RemoteUploads implements FileUploads {
   private static final int PART_BYTES = 256 << 10;
 
   private final TakingGateway taking;
 
   /**
-   * @param patience how long a file waits for a gateway that takes it
+   * Creates the client.
+   *
+   * @param patience how long an upload waits for a gateway to accept it
    */
   public RemoteUploads(GatewayPods pods, Duration patience) {
     this.taking = new TakingGateway(pods, patience);
@@ -48,7 +50,10 @@ public final class RemoteUploads implements FileUploads {
     return send(body, taking.ask(caller, true, door -> open(door, first)), head.getPreview());
   }
 
-  /** The body is not touched before a gateway has said that it takes it. */
+  /**
+   * Opens the upload call and waits for the gateway to accept it, so that the body remains unread
+   * for a retry.
+   */
   private static BlockingClientCall<LoadPart, LoadAnswer> open(
       QueryDoorBlockingV2Stub door, LoadPart head) throws StatusException {
     BlockingClientCall<LoadPart, LoadAnswer> call = door.load();
@@ -74,7 +79,7 @@ public final class RemoteUploads implements FileUploads {
       for (byte[] part = body.readNBytes(PART_BYTES);
           wanted && part.length > 0;
           part = body.readNBytes(PART_BYTES)) {
-        // Each part has an array of its own, which nobody changes.
+        // Wrapping is safe because each chunk has its own array, which is never modified.
         wanted =
             call.write(
                 LoadPart.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(part)).build());
@@ -87,21 +92,23 @@ public final class RemoteUploads implements FileUploads {
       }
       return taken;
     } catch (StatusException e) {
-      // A gateway that has not received the whole file has not loaded it.
+      // A gateway that has not received the whole file cannot have committed it.
       throw GatewayFailures.of(e, preview || !wanted);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the server is stopping");
     } finally {
       if (!ended) {
-        call.cancel("the sender went away", null);
+        call.cancel("the upload was aborted", null);
       }
     }
   }
 
   private static WeirException noAnswer() {
     return new WeirException(
-        ErrorCode.INTERNAL, "the gateway gave no answer", "Send the file again.");
+        ErrorCode.INTERNAL,
+        "the gateway ended the upload without a response",
+        "Upload the file again.");
   }
 
   private static LoadHead head(FileUpload upload) {

@@ -13,9 +13,9 @@ import java.net.ConnectException;
 import java.time.Duration;
 
 /**
- * Finds a gateway that takes a query or a file. One that ends refuses it, and one that is gone
- * cannot be connected to: then nothing was done, and the next is asked; when there is none, all of
- * them again until one is there. A call that may have been taken is never repeated. Thread-safe.
+ * Sends a query or upload to the first gateway that accepts it. If a gateway is shutting down or
+ * refuses the connection, the call had no effect and the next gateway is tried, in rounds until the
+ * timeout. A call that may have been accepted is never retried. Thread-safe.
  */
 final class TakingGateway {
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -28,16 +28,17 @@ final class TakingGateway {
     this.patience = patience;
   }
 
-  /** A question to one gateway. */
+  /** A call to one gateway. */
   interface Call<A> {
     A on(QueryDoorBlockingV2Stub gateway) throws StatusException;
   }
 
   /**
-   * The answer of the first gateway that takes the call.
+   * Returns the response of the first gateway that accepts the call.
    *
-   * @param readOnly whether the call cannot change anything
-   * @throws WeirException what that one failed with; UNAVAILABLE when none took it in time
+   * @param readOnly whether the call cannot modify data
+   * @throws WeirException the accepting gateway's error, or UNAVAILABLE if no gateway accepts the
+   *     call in time
    */
   <A> A ask(Caller caller, boolean readOnly, Call<A> call) {
     long deadline = System.nanoTime() + patience.toNanos();

@@ -1,4 +1,4 @@
-/** The gateway in another process, as web sees it. */
+/** The web component's gRPC client for query gateways in other processes. */
 @NullMarked
 package dev.weir.web.remote;
 

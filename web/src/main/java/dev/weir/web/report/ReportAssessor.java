@@ -24,11 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds everything that is wrong in a report, its queries included. Thread-safe. */
+/** Validates a report, including its queries, and reports all problems. Thread-safe. */
 final class ReportAssessor {
   private static final Pattern ADDRESS = Pattern.compile("[^\\s@,;<>\"]+@[^\\s@,;<>\"]+");
 
-  /** Elsewhere in the object store are the tables. */
+  /** Restricts output to {@code reports/} because the rest of the object store holds table data. */
   private static final Pattern PREFIX = Pattern.compile("reports(/[\\w=-][\\w.=-]*)+/?");
 
   private final QueryGateway gateway;
@@ -101,7 +101,7 @@ final class ReportAssessor {
       return List.of();
     } catch (WeirException e) {
       return switch (e.code()) {
-        // It may yet be made, as a table may.
+        // Treat it like a missing table, because it may be created later.
         case RESOURCE_NOT_FOUND ->
             List.of(
                 Problem.of("spec.content." + field, e.getMessage(), e.hint()).withMissingTable());
@@ -123,8 +123,8 @@ final class ReportAssessor {
       problems.add(
           Problem.of(
               path + ".bucket.prefix",
-              "\"" + bucket.prefix() + "\" is not below reports/",
-              "write it as reports/on-time, with letters, digits, - and _"));
+              "\"" + bucket.prefix() + "\" is not a valid path under reports/",
+              "use a prefix such as reports/on-time, with letters, digits, - and _"));
     }
   }
 
@@ -132,7 +132,9 @@ final class ReportAssessor {
     if (!ADDRESS.matcher(address).matches()) {
       problems.add(
           Problem.of(
-              path, "\"" + address + "\" is no mail address", "write it as ada@example.com"));
+              path,
+              "\"" + address + "\" is not a valid email address",
+              "use an address such as ada@example.com"));
     }
   }
 }

@@ -39,11 +39,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reports: list, read, store, delete, run, and look at what would be sent. Only their owners and
- * administrators know of them, for their history tells figures and addresses. Thread-safe.
+ * Lists, reads, stores, deletes, runs and previews reports. A report is visible only to its owner
+ * and administrators, because its history reveals data values and addresses. Thread-safe.
  */
 public final class ReportService {
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final int RUNS_SHOWN = 50;
@@ -76,7 +76,7 @@ public final class ReportService {
     this.clock = clock;
   }
 
-  /** The caller's reports, by title; for an administrator, everybody's. */
+  /** Lists the caller's reports, or all reports for an administrator, sorted by title. */
   public List<ReportSummary> list(Caller caller) {
     return shelf.list(caller).stream()
         .flatMap(summary -> cache.find(caller.tenant(), summary.key().slug()).stream())
@@ -97,7 +97,7 @@ public final class ReportService {
   }
 
   /**
-   * One report with its last runs.
+   * Returns a report with its recent runs.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -106,21 +106,21 @@ public final class ReportService {
   }
 
   /**
-   * Checks and stores a report.
+   * Validates and stores a report. On failure the stored version is unchanged.
    *
-   * @param json the resource
-   * @param version that the caller has read; empty: any
-   * @throws WeirException INVALID_RESOURCE with every problem, TABLE_NOT_FOUND when all of them are
-   *     things that are not there, PERMISSION_DENIED, COMMIT_CONFLICT: the old one stays
+   * @param json the Report resource
+   * @param version the expected current version; empty to overwrite any version
+   * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, dashboard or notebook, PERMISSION_DENIED, COMMIT_CONFLICT
    */
   public ReportAnswer put(Caller caller, String slug, String json, OptionalLong version) {
     return answer(caller, shelf.put(caller, Slug.parse(slug), json, version));
   }
 
   /**
-   * Whether {@link #put} would be refused; nothing is stored.
+   * Performs a dry run of {@link #put}.
    *
-   * @throws WeirException as {@link #put} does
+   * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, String slug, String json) {
     shelf.check(caller, Slug.parse(slug), json);
@@ -136,7 +136,7 @@ public final class ReportService {
   }
 
   /**
-   * Sends a report now, also one that is suspended or whose condition does not hold.
+   * Sends a report now, even if it is suspended or its condition is not met.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -146,7 +146,8 @@ public final class ReportService {
         queue.submit(
             NewJob.of(
                 caller.tenant(),
-                // The owner must be able to follow the job, whoever its author is.
+                // Submit as the owner, who must be able to follow the job even if another user is
+                // the report's author.
                 stored.summary().ownerId(),
                 ContentKind.REPORT.label(),
                 "Report " + Slug.parse(slug).label(),
@@ -158,9 +159,9 @@ public final class ReportService {
   }
 
   /**
-   * The file that the caller would get now.
+   * Generates the report file with the caller's privileges, without sending it.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, or why no chart has rows
+   * @throws WeirException RESOURCE_NOT_FOUND, or the first query failure if every chart fails
    */
   public Document file(Caller caller, String slug) {
     Report report = find(caller, slug).parsed();
@@ -168,11 +169,11 @@ public final class ReportService {
       return writer.write(reader.read(report, caller, clock.instant()), report.getSpec().format());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "The report was interrupted.", null, e);
+      throw new WeirException(ErrorCode.CANCELLED, "Report generation was interrupted.", null, e);
     }
   }
 
-  /** Puts the last and the next run into the status of a report, of which another copy is kept. */
+  /** Adds the last and next run to the status of a report resource that is stored elsewhere. */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
     addTo(caller, new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text()), resource);
   }
@@ -218,7 +219,7 @@ public final class ReportService {
         last(caller, stored.key(), RUNS_SHOWN).stream().map(ReportRunAnswer::of).toList());
   }
 
-  /** The latest runs, without the messages and alert states that the caller may not see. */
+  /** Returns the latest runs, hiding messages and alert states that the caller may not see. */
   private List<ReportRun> last(Caller caller, ContentKey key, int limit) {
     OutputGuard.Check check = guard.forViewer(caller);
     return runs.list(key.tenant(), key.slug(), limit).stream()
@@ -252,7 +253,7 @@ public final class ReportService {
     try {
       return Timetable.of(JSON.treeToValue(schedule, Schedule.class)).next(clock.instant());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored schedule cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored schedule", e);
     }
   }
 
@@ -260,7 +261,7 @@ public final class ReportService {
     try {
       return JSON.readValue(stored.resource(), Report.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored report cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored report", e);
     }
   }
 

@@ -16,15 +16,15 @@ import dev.weir.web.content.ContentShelf;
 import java.time.InstantSource;
 
 /**
- * The report service, and the reader and writer that thumbnails share with it.
+ * The report service, with the reader and writer that it shares with thumbnails.
  *
- * @param service list, read, store, delete, run
- * @param reader finds out what somebody sees
- * @param writer makes files of it
+ * @param service lists, reads, stores, deletes and runs reports
+ * @param reader runs a report's queries as a user
+ * @param writer writes the results to files
  */
 public record Reports(ReportService service, ReportReader reader, DocumentWriter writer) {
 
-  /** Wires them. */
+  /** Creates the report services. */
   public static Reports create(
       QueryGateway gateway,
       ChartSource dashboards,

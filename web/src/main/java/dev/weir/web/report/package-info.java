@@ -1,4 +1,4 @@
-/** Reports. */
+/** Storage, validation and previews of reports. */
 @NullMarked
 package dev.weir.web.report;
 

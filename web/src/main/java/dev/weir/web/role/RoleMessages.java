@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Roles between REST and meta. Pure functions. */
+/** Converts roles between the REST API and the meta service's messages. Pure functions. */
 final class RoleMessages {
   private static final Map<String, Privilege> PRIVILEGES =
       Arrays.stream(Privilege.values())
@@ -30,13 +30,15 @@ final class RoleMessages {
   private RoleMessages() {}
 
   /**
-   * @throws WeirException BAD_REQUEST listing everything that is missing or unknown
+   * Converts a request to a meta service message.
+   *
+   * @throws WeirException BAD_REQUEST listing all missing fields and unknown privileges
    */
   static Role toMessage(String tenant, String name, @Nullable RoleRequest request) {
     List<String> problems = new ArrayList<>();
     Role.Builder role = Role.newBuilder().setTenant(tenant).setName(name);
     if (request == null || request.members() == null || request.grants() == null) {
-      problems.add("'members' and 'grants' must be given, as lists");
+      problems.add("'members' and 'grants' are required and must be lists");
     } else {
       role.addAllMembers(request.members());
       for (int i = 0; i < request.grants().size(); i++) {
@@ -47,7 +49,7 @@ final class RoleMessages {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           String.join("\n", problems),
-          "Privileges are " + PRIVILEGES.keySet().stream().sorted().toList() + ".");
+          "Valid privileges are " + PRIVILEGES.keySet().stream().sorted().toList() + ".");
     }
     return role.build();
   }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Roles of the tenant, which meta keeps. For administrators only. Thread-safe. */
+/**
+ * Manages a tenant's roles, which the meta service stores. For administrators only. Thread-safe.
+ */
 public final class RoleService {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
@@ -27,13 +29,15 @@ public final class RoleService {
     this.audit = audit;
   }
 
-  /** Every role, by name. */
+  /** Lists all roles, sorted by name. */
   public List<RoleAnswer> list(Caller caller) {
     checkAdmin(caller);
     return roles(caller).stream().map(RoleMessages::toAnswer).toList();
   }
 
   /**
+   * Returns a role.
+   *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public RoleAnswer read(Caller caller, String name) {
@@ -46,17 +50,17 @@ public final class RoleService {
   }
 
   /**
-   * Creates a role or replaces it whole.
+   * Creates or replaces a role.
    *
-   * @throws WeirException BAD_REQUEST for a wrong name or privilege, and what meta refuses
+   * @throws WeirException BAD_REQUEST for an invalid name or privilege, or the meta service's error
    */
   public RoleAnswer put(Caller caller, String name, @Nullable RoleRequest role) {
     checkAdmin(caller);
     if (!NAME.matcher(name).matches()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "No role can be called '" + name + "'.",
-          "Use lower-case letters, digits, '-' and '.'.");
+          "'" + name + "' is not a valid role name.",
+          "Use lowercase letters, digits, '-' and '.'.");
     }
     Role message = RoleMessages.toMessage(caller.tenant(), name, role);
     Role stored = meta.call(stub -> stub.putRole(message));
@@ -65,6 +69,8 @@ public final class RoleService {
   }
 
   /**
+   * Deletes a role.
+   *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public void delete(Caller caller, String name) {
@@ -91,7 +97,7 @@ public final class RoleService {
     if (!caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Roles are for administrators.",
+          "Only administrators can manage roles.",
           "Ask an administrator of the tenant '" + caller.tenant() + "'.");
     }
   }
@@ -100,6 +106,6 @@ public final class RoleService {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
         "There is no role '" + name + "'.",
-        "GET /api/v1/roles lists them.");
+        "List the roles with GET /api/v1/roles.");
   }
 }

@@ -1,4 +1,4 @@
-/** Roles of the tenant. */
+/** Role management. */
 @NullMarked
 package dev.weir.web.role;
 

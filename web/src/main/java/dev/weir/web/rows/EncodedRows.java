@@ -1,9 +1,9 @@
 package dev.weir.web.rows;
 
 /**
- * A {@link dev.weir.web.api.RowsAnswer} as it goes over the wire.
+ * A serialized {@link dev.weir.web.api.RowsAnswer}.
  *
- * @param json UTF-8
- * @param cacheHit the result cache had it
+ * @param json the response body in UTF-8
+ * @param cacheHit whether the rows came from the result cache
  */
 public record EncodedRows(byte[] json, boolean cacheHit) {}

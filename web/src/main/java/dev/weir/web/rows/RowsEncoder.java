@@ -21,11 +21,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a {@link dev.weir.web.api.RowsAnswer}: the gateway's rows are copied through as the bytes
- * that they are, so that a cached chart costs little more than the copy. Pure functions.
+ * Serializes a {@link dev.weir.web.api.RowsAnswer}. The gateway's JSON rows are copied without
+ * parsing, so serving a cached chart costs little more than the copy. Pure functions.
  */
 public final class RowsEncoder {
-  /** An answer may have so many bytes; larger results are paged or fetched as Arrow. */
+  /** Maximum response size. Larger results must be paged or fetched as Arrow. */
   public static final int ANSWER_BYTES_MAX = 64 * 1024 * 1024;
 
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
@@ -41,10 +41,12 @@ public final class RowsEncoder {
   }
 
   /**
-   * @param handle of a query that succeeded
-   * @param rowsMax rows that the query was allowed
-   * @param totalRows of a truncated result; null if complete or not counted
-   * @throws WeirException RESULT_TOO_LARGE; QUERY_NOT_FOUND when the result has expired
+   * Encodes a query result.
+   *
+   * @param handle a successful query
+   * @param rowsMax the query's row limit
+   * @param totalRows total row count of a truncated result; null if complete or not counted
+   * @throws WeirException RESULT_TOO_LARGE, or QUERY_NOT_FOUND if the result has expired
    */
   public static EncodedRows encode(QueryHandle handle, int rowsMax, @Nullable Long totalRows) {
     QueryStatus status = handle.status();
@@ -66,11 +68,11 @@ public final class RowsEncoder {
     } catch (LimitedBytes.Overflow e) {
       throw new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
-          "The answer is larger than " + ANSWER_BYTES_MAX / (1024 * 1024) + " MB.",
+          "The response is larger than " + ANSWER_BYTES_MAX / (1024 * 1024) + " MB.",
           "Aggregate in the query or lower the chart's limit.",
           e);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the records of a status can always be written", e);
+      throw new IllegalStateException("failed to serialize the query status", e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -92,7 +94,7 @@ public final class RowsEncoder {
     out.write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Bytes in memory, up to a limit. */
+  /** An in-memory output stream with a size limit. */
   private static final class LimitedBytes extends java.io.OutputStream {
     private static final int FIRST = 16 * 1024;
     private final int limit;

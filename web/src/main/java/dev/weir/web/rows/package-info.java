@@ -1,4 +1,4 @@
-/** Rows of results on their way to a browser. */
+/** Serialization of query results for the browser. */
 @NullMarked
 package dev.weir.web.rows;
 

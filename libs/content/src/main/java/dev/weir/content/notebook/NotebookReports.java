@@ -41,11 +41,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notebooks as reports show them: texts, charts, and as tables the queries that no chart shows.
- * Cells that change data are left out: reading a report must change nothing.
+ * Loads a notebook's content for a report: text cells, charts, and a table for each query that no
+ * chart uses. Cells that modify data are skipped because running a report must have no side
+ * effects.
  */
 public final class NotebookReports implements ChartSource {
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final String QUERY = "SELECT";
@@ -91,7 +92,10 @@ public final class NotebookReports implements ChartSource {
     return new ReportCharts(spec.title(), note, link(slug, spec), charts, true, queries);
   }
 
-  /** Defaults are in the link too, because they may be edited after the report was sent. */
+  /**
+   * Builds the notebook link. It includes parameter defaults, which may be edited after the report
+   * is sent.
+   */
   private static String link(String slug, NotebookSpec spec) {
     String query =
         spec.parameters().stream()
@@ -105,7 +109,7 @@ public final class NotebookReports implements ChartSource {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** Adds a chart for each cell that shows something; their queries, by name of chart. */
+  /** Adds a chart for each cell with output, and returns the queries by chart name. */
   private static Map<String, QueryRequest> place(
       NotebookSpec spec, Map<String, QueryRequest> statements, ArrayNode charts) {
     List<String> drawn =
@@ -174,7 +178,10 @@ public final class NotebookReports implements ChartSource {
         .withTimeZone(asOf.getZone());
   }
 
-  /** Also one that is broken: the report then says why in its place. */
+  /**
+   * Returns whether the statement is a query. An invalid statement counts as one, so that the
+   * report shows its error.
+   */
   private boolean isQuery(QueryRequest request) {
     try {
       return gateway.describe(request).kind().equals(QUERY);
@@ -221,7 +228,7 @@ public final class NotebookReports implements ChartSource {
     try {
       return JSON.treeToValue(JSON.readTree(stored.resource()).path("spec"), NotebookSpec.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored notebook cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored notebook", e);
     }
   }
 }
