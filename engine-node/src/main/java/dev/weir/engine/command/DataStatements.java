@@ -66,7 +66,10 @@ import org.apache.iceberg.Transaction;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the statements that change rows. Thread-safe. */
+/**
+ * Executes data modification statements: INSERT, COPY, UPDATE, DELETE, TRUNCATE and CREATE TABLE
+ * AS. Thread-safe.
+ */
 public final class DataStatements implements AutoCloseable {
   private final WriteConfig config;
   private final ObjectStore store;
@@ -112,9 +115,9 @@ public final class DataStatements implements AutoCloseable {
   }
 
   /**
-   * Opens the staging folder of this process.
+   * Opens this process's staging directory.
    *
-   * @throws IOException when it cannot be made
+   * @throws IOException if the directory cannot be created
    */
   public static DataStatements open(
       WriteConfig config,
@@ -129,36 +132,37 @@ public final class DataStatements implements AutoCloseable {
   }
 
   /**
-   * Removes what killed processes have left of their writes. Called once after a start.
+   * Removes uncommitted files left by crashed processes. Called once after startup.
    *
-   * @param service a caller whose catalog shows every table of the tenant
-   * @return how many data files were removed
+   * @param service a caller who can see every table of the tenant
+   * @return the number of data files removed
    */
   public int sweepOrphans(Caller service) throws IOException {
     return new OrphanSweep(store, catalogs.tables(service), catalogs.namespaces(service))
         .sweep(config.stagingFolder(), config.orphanAgeMillis());
   }
 
-  /** Deletes orphan files that no journal of this node records. */
+  /**
+   * Returns the executor of VACUUM, which deletes orphan files that are not in any journal of this
+   * node.
+   */
   public Vacuum vacuum() {
     return new Vacuum(store, catalogs, access);
   }
 
-  /** What makes empty tables. */
   public TableCreation creation() {
     return creation;
   }
 
-  /** What loads files. */
   public TableLoader loader() {
     return loader;
   }
 
   /**
-   * Runs a statement: committed, or without any effect.
+   * Executes a statement atomically.
    *
-   * @throws WeirException the failure; nothing was written
-   * @throws InterruptedException when it was cancelled; nothing was written
+   * @throws WeirException if it fails; nothing was written
+   * @throws InterruptedException if it was cancelled; nothing was written
    */
   public WriteResult run(DataCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
@@ -178,10 +182,10 @@ public final class DataStatements implements AutoCloseable {
                 () ->
                     new WeirException(
                         ErrorCode.BAD_REQUEST,
-                        "the rows of parameters are gone",
-                        "Send them again."));
+                        "the parameter rows of the batch are no longer available",
+                        "Send the batch again."));
     try (StagedWork work = writer.begin(context)) {
-      // Sessions read nothing outside of the staging folder.
+      // Sessions cannot read files outside the staging directory.
       Path file = Files.copy(upload.file(), work.newPath("parameters"));
       StatementRun run = new StatementRun(context, progress);
       List<Map.Entry<String, String>> columns;
@@ -210,10 +214,10 @@ public final class DataStatements implements AutoCloseable {
   }
 
   /**
-   * Makes large data files of a table's small ones, and of those with deleted rows; no row changes.
+   * Compacts a table's small data files and files with deletes, without changing any rows.
    *
-   * @throws WeirException the failure; what was committed before it stays
-   * @throws InterruptedException when it was cancelled; what was committed before stays
+   * @throws WeirException if it fails; earlier commits are not rolled back
+   * @throws InterruptedException if it was cancelled; earlier commits are not rolled back
    */
   public Compaction.Outcome compact(TableIdentifier table, QueryContext context, Progress progress)
       throws InterruptedException {
@@ -268,7 +272,7 @@ public final class DataStatements implements AutoCloseable {
   }
 
   /**
-   * Makes a table with the columns and rows of a query; it is there with all of them or not.
+   * Atomically creates a table with the columns and rows of a query.
    *
    * @param replace whether the table exists and the caller may replace it
    */
@@ -301,7 +305,10 @@ public final class DataStatements implements AutoCloseable {
     }
   }
 
-  /** Who sends a file has not written the COPY of it. */
+  /**
+   * Returns the client whose option syntax messages should use. For an upload, the user did not
+   * write the COPY statement.
+   */
   private static FileOption.Tool toolOf(DataCommand.Copy copy, QueryContext context) {
     if (!copy.files().getFirst().startsWith(UploadFolder.REFERENCE_PREFIX)) {
       return FileOption.Tool.SQL;
@@ -311,7 +318,7 @@ public final class DataStatements implements AutoCloseable {
         : FileOption.Tool.REST;
   }
 
-  /** Says how a file would be loaded. */
+  /** Previews how a file would be loaded. */
   public FilePreview preview(FileUpload sent, Upload file) throws InterruptedException {
     return previews.of(sent, file);
   }

@@ -24,12 +24,12 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Trino, of which a connection names one catalog. */
+/** The dialect for Trino. A connection refers to one Trino catalog. */
 final class TrinoDialect implements DatabaseDialect {
-  /** One for all connections: they share its threads. */
+  /** Shared by all connections, so that they share its thread pools. */
   private static final OneServerTrinoDriver DRIVER = new OneServerTrinoDriver();
 
-  /** As {@code decimal(12,2)} and {@code timestamp(3) with time zone}. */
+  /** Matches type names such as {@code decimal(12,2)} and {@code timestamp(3) with time zone}. */
   private static final Pattern TYPE =
       Pattern.compile("([a-z ]+)(?:\\((\\d+)(?:, ?(\\d+))?\\))?( with time zone)?");
 
@@ -55,7 +55,10 @@ final class TrinoDialect implements DatabaseDialect {
     return Set.of("clientTags", "disableCompression", "roles", "sessionProperties", "timezone");
   }
 
-  /** With TLS the server always has to prove itself: it gets the password as it is. */
+  /**
+   * With TLS, the server certificate is always verified, because the server receives the password
+   * in plain text.
+   */
   @Override
   public Connection open(
       ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
@@ -66,7 +69,7 @@ final class TrinoDialect implements DatabaseDialect {
     properties.putIfAbsent("timezone", "UTC");
     properties.setProperty("SSL", Boolean.toString(tls));
     if (!tls) {
-      properties.remove("password"); // Trino takes none without TLS
+      properties.remove("password"); // Trino rejects passwords without TLS
     }
     if (authority != null) {
       properties.setProperty("SSLTrustStorePath", authority.toString());
@@ -75,7 +78,10 @@ final class TrinoDialect implements DatabaseDialect {
     return DRIVER.connect("jdbc:trino://" + address + "/" + catalog, properties);
   }
 
-  /** Only of the schemas that are wanted: a catalog may have many, and each costs time. */
+  /**
+   * Restricts the query to the configured schemas: a catalog may have many, and listing each one is
+   * slow.
+   */
   @Override
   public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
     if (only != null) {
@@ -138,7 +144,7 @@ final class TrinoDialect implements DatabaseDialect {
     return switch (column.type().typeId()) {
       case STRING -> text(name, source);
       case LIST ->
-          // As strings, because the SQL engine parses JSON numbers as doubles.
+          // Fetch decimals as strings, because DuckDB parses JSON numbers as doubles.
           column.elementType().typeId() == Type.TypeID.DECIMAL
               ? json(cast(name, "array(varchar)"), "array(varchar)")
               : json(name, source);
@@ -156,7 +162,7 @@ final class TrinoDialect implements DatabaseDialect {
     int end = source.indexOf('(');
     return switch (end < 0 ? source : source.substring(0, end)) {
       case "varchar" -> name;
-      case "char" -> "rtrim(" + cast(name, "varchar") + ")"; // it is filled with spaces
+      case "char" -> "rtrim(" + cast(name, "varchar") + ")"; // CHAR is padded with spaces
       case "json" -> "json_format(" + name + ")";
       case "array", "map", "row" -> json(name, source);
       default -> cast(name, "varchar");
@@ -174,21 +180,22 @@ final class TrinoDialect implements DatabaseDialect {
   @Override
   public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
     return switch (column.type().typeId()) {
-      case TIME -> null; // the driver takes no such values
+      case TIME -> null; // the driver does not accept TIME parameters
       case UUID -> how == Comparison.EQUAL ? cast(read(column), "varchar") : null;
-      // For the SQL engine NaN is greater than all others, for Trino it is not.
+      // DuckDB treats NaN as greater than all other values; Trino does not.
       case FLOAT, DOUBLE ->
           how == Comparison.GREATER
               ? "IF(is_nan(%1$s), infinity(), %1$s)".formatted(read(column))
               : read(column);
-      // The driver would write a tiny one with an exponent, which is no decimal there.
+      // The driver would write a tiny decimal with an exponent, which Trino does not parse as a
+      // decimal.
       case DECIMAL ->
           values.stream().anyMatch(value -> value.toString().contains("E")) ? null : read(column);
       default -> read(column);
     };
   }
 
-  /** The time zone of the session can be any: the connection or the server may set it. */
+  /** Pins instants to UTC, because the connection or the server may set any session time zone. */
   @Override
   public String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
     return DatabaseDialect.isInstant(column.type()) ? "with_timezone(?, 'UTC')" : "?";
@@ -220,7 +227,7 @@ final class TrinoDialect implements DatabaseDialect {
   @Override
   public String state(SQLException failure) {
     return switch (failure.getErrorCode()) {
-      case 0 -> "08000"; // not of the server, but of the way to it
+      case 0 -> "08000"; // a transport error, not a server error
       case 4 -> "42501"; // PERMISSION_DENIED
       case 45, 46 -> "42P01"; // SCHEMA_NOT_FOUND, TABLE_NOT_FOUND
       case 47 -> "42703"; // COLUMN_NOT_FOUND

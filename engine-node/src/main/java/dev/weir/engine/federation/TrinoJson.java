@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes the Trino expression that converts a nested value to JSON. Trino casts only some types to
- * JSON, so the others become strings first: binary as Base64, the rest as Trino prints them. Pure.
+ * Builds the Trino expression that converts a nested value to JSON. Trino can cast only some types
+ * to JSON, so the others are first converted to strings: binary as Base64, the rest with a cast to
+ * varchar.
  */
 final class TrinoJson {
   private static final Pattern NESTED =
@@ -22,7 +23,10 @@ final class TrinoJson {
   private static final Pattern VALUE =
       Pattern.compile(NUMBERS_AND_TEXT + "|unknown|json|date|timestamp(\\(\\d+\\))?");
 
-  /** The name of a field is optional, and is printed without quotes even if it has spaces. */
+  /**
+   * Matches a row field. Its name is optional, and is printed without quotes even if it contains
+   * spaces.
+   */
   private static final Pattern FIELD =
       Pattern.compile(
           "(?:(.*?) )??((?:array|map|row)\\(.*\\)|interval \\w+ to \\w+"
@@ -32,7 +36,7 @@ final class TrinoJson {
   private TrinoJson() {}
 
   /**
-   * @param type of {@code value}, as {@code information_schema.columns} prints it
+   * @param type the type of {@code value}, as reported by {@code information_schema.columns}
    */
   static String of(String value, String type) {
     return json(value, type, 0);

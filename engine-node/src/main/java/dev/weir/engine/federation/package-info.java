@@ -1,4 +1,4 @@
-/** Databases outside Weir, whose tables queries read through JDBC. */
+/** External databases, whose tables are queried through JDBC. */
 @NullMarked
 package dev.weir.engine.federation;
 

@@ -19,18 +19,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Objects of the warehouse's store that COPY names, as files of this machine. For administrators
- * alone: any object may be a piece of a table, which rights and policies guard. Thread-safe.
+ * Provides objects of the warehouse's store as local files for COPY. Restricted to administrators,
+ * because any object may be part of a table protected by privileges and policies. Thread-safe.
  */
 public final class BucketObjects {
-  /** What comes before the key in {@code COPY … FROM}. */
+  /** The prefix of an object reference in {@code COPY … FROM}. */
   static final String REFERENCE_PREFIX = "bucket:";
 
   private final ObjectStore store;
   private final UploadFolder copies;
 
   /**
-   * @param copies takes what has to be brought here, within its limits, until it is loaded
+   * @param copies holds downloaded objects, within its size limits, until they are loaded
    */
   public BucketObjects(ObjectStore store, UploadFolder copies) {
     this.store = store;
@@ -38,21 +38,21 @@ public final class BucketObjects {
   }
 
   /**
-   * Makes the object available as a file.
+   * Makes the object available as a local file.
    *
-   * @param reference {@code bucket:KEY}, the key below the root of the store
-   * @param fetched receives the copy, if one is made; the caller discards it
-   * @throws WeirException PERMISSION_DENIED, BAD_INPUT_FILE when there is no such object,
-   *     DISK_FULL, DEADLINE_EXCEEDED, UNAVAILABLE when the store does not answer
-   * @throws InterruptedException when the statement was cancelled
+   * @param reference {@code bucket:KEY}, with a key relative to the store's root
+   * @param fetched receives the downloaded copy, if any; the caller must discard it
+   * @throws WeirException PERMISSION_DENIED, BAD_INPUT_FILE if the object does not exist,
+   *     DISK_FULL, DEADLINE_EXCEEDED, UNAVAILABLE if the store is unreachable
+   * @throws InterruptedException if the statement was cancelled
    */
   Path open(String reference, QueryContext context, List<Upload> fetched)
       throws InterruptedException {
     if (!context.caller().admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "COPY from the object store is for administrators",
-          "Load a file of your own: ./weir load TABLE FILE.");
+          "only administrators can COPY from the object store",
+          "Upload a local file instead: ./weir load TABLE FILE.");
     }
     String key = reference.substring(REFERENCE_PREFIX.length());
     String name = key.substring(key.lastIndexOf('/') + 1);
@@ -79,7 +79,7 @@ public final class BucketObjects {
             new WeirException(
                 ErrorCode.BAD_INPUT_FILE,
                 "there is no object " + key + " in the warehouse's object store",
-                "Give the key below the store's prefix, without a slash at its start."));
+                "Specify the key relative to the store's prefix, without a leading slash."));
   }
 
   private Upload fetch(ObjectInfo object, String name, QueryContext context) throws IOException {
@@ -89,7 +89,7 @@ public final class BucketObjects {
     }
   }
 
-  /** Ends when the statement is cancelled or its time is over. */
+  /** A stream that fails when the statement is cancelled or its deadline passes. */
   private static final class Stoppable extends FilterInputStream {
     private final Instant deadline;
     private final String key;
@@ -109,7 +109,7 @@ public final class BucketObjects {
         throw new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
             "the deadline passed while the object " + key + " was being read",
-            "Nothing was committed. Ask for a longer timeout.");
+            "Nothing was committed. Increase the timeout.");
       }
       return super.read(to, offset, length);
     }

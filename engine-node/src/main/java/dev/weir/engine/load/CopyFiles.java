@@ -11,7 +11,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files that a COPY names, as local files until this is closed. Not thread-safe. */
+/**
+ * Resolves the file references of a COPY statement to local files, which are valid until this
+ * object is closed. Not thread-safe.
+ */
 public final class CopyFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CopyFiles.class);
 

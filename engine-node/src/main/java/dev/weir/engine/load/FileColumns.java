@@ -13,17 +13,17 @@ import java.util.Objects;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Which column of a file goes to which column of a table. Stateless. */
+/** Maps the columns of an input file to the columns of a table. */
 final class FileColumns {
 
   private FileColumns() {}
 
   /**
-   * Columns of the table by the name that the file gives them.
+   * Returns the table columns, keyed by the file's column names.
    *
-   * @param columns of the file, in order
-   * @param named whether the file names its columns; otherwise they go by their order
-   * @throws WeirException COLUMN_NOT_FOUND, BAD_INPUT_FILE when the numbers differ
+   * @param columns the file's columns, in order
+   * @param named whether the file has column names; otherwise columns are matched by position
+   * @throws WeirException COLUMN_NOT_FOUND, or BAD_INPUT_FILE if the column counts differ
    */
   static Map<String, Types.NestedField> match(
       List<String> columns, boolean named, LoadOptions options, TableLayout layout) {
@@ -42,7 +42,7 @@ final class FileColumns {
         throw new WeirException(
             ErrorCode.PRIMARY_KEY_NULL,
             "the file has no column " + key + ", which is part of the primary key",
-            "Load a file that has it, or number the rows: "
+            "Load a file that has this column, or generate it with "
                 + FileOption.GENERATE_KEY.with(key, options.tool())
                 + ".");
       }
@@ -53,8 +53,8 @@ final class FileColumns {
   static WeirException generatedIsThere(String key, LoadOptions options) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "the file has the column " + key + ", which is to be generated",
-        "Leave " + FileOption.GENERATE_KEY.name(options.tool()) + " out, or name another column.");
+        "cannot generate the key column " + key + ": the file already has it",
+        "Omit " + FileOption.GENERATE_KEY.name(options.tool()) + ", or specify another column.");
   }
 
   private static Map<String, Types.NestedField> byName(List<String> columns, TableLayout layout) {
@@ -87,8 +87,8 @@ final class FileColumns {
     if (targets.size() != columns.size()) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the file has " + columns.size() + " columns, " + targets.size() + " are expected",
-          "Expected, in this order: "
+          "the file has " + columns.size() + " columns, but " + targets.size() + " are expected",
+          "Expected columns, in order: "
               + String.join(", ", targets.stream().map(Types.NestedField::name).toList()));
     }
     Map<String, Types.NestedField> matched = new LinkedHashMap<>();
@@ -98,7 +98,7 @@ final class FileColumns {
     return matched;
   }
 
-  /** Expressions for the table's columns, the generated key among them. */
+  /** Returns the SQL expressions for the table's columns, including the generated key. */
   static Map<String, MappedSource.Column> expressions(
       Map<String, Types.NestedField> matched,
       List<Map.Entry<String, String>> fileColumns,

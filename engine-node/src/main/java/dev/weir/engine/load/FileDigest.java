@@ -13,23 +13,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Whether a file is the one that is meant. Stateless. */
+/** Verifies the SHA-256 checksum of an input file. */
 final class FileDigest {
   private FileDigest() {}
 
   /**
-   * Reads the file once.
+   * Reads the file and checks its digest.
    *
-   * @param sha256 in hexadecimal
-   * @throws WeirException BAD_INPUT_FILE when it has another
+   * @param sha256 the expected digest in hexadecimal
+   * @throws WeirException BAD_INPUT_FILE if the digest differs
    */
   static void require(Path file, String fileName, String sha256) {
     String found = sha256(file);
     if (!found.equalsIgnoreCase(sha256)) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the file " + fileName + " is not the one that is meant: its SHA-256 is " + found,
-          "Correct the file, or sha256.");
+          "the file " + fileName + " does not match the expected checksum: its SHA-256 is " + found,
+          "Correct the file or the sha256 option.");
     }
   }
 
@@ -41,7 +41,7 @@ final class FileDigest {
     } catch (IOException failure) {
       throw SqlFailures.of(failure);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

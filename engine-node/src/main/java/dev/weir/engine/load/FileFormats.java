@@ -9,17 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Of which format a file is. Stateless. */
+/** Detects the format of an input file. */
 final class FileFormats {
   private static final int HEAD_BYTES = 4_096;
 
   private FileFormats() {}
 
   /**
-   * The format that was said; otherwise what the first bytes mark, then the end of the name, then
-   * what the text looks like.
+   * Returns the specified format, or else detects it from the magic bytes, then the file extension,
+   * then the content.
    *
-   * @param name as the sender calls the file
+   * @param name the client's name for the file
    */
   static Format of(Path file, String name, LoadOptions options) {
     if (options.format() != Format.AUTO) {
@@ -31,15 +31,15 @@ final class FileFormats {
     } catch (IOException failure) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the file cannot be unpacked: " + failure.getMessage(),
-          "Nothing was loaded. Is it whole?",
+          "the file cannot be decompressed: " + failure.getMessage(),
+          "Nothing was loaded. Check that the file is complete.",
           failure);
     }
     String text = new String(head, StandardCharsets.ISO_8859_1);
     if (text.startsWith("PAR1")) {
       return Format.PARQUET;
     }
-    // A zip archive, or what old and protected workbooks are.
+    // A zip archive, or the compound file format of legacy and encrypted workbooks.
     if (text.startsWith("PK\u0003\u0004") || text.startsWith("\u00d0\u00cf\u0011\u00e0")) {
       return Format.XLSX;
     }

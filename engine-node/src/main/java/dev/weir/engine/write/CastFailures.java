@@ -6,13 +6,13 @@ import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import java.sql.SQLException;
 import org.apache.iceberg.types.Types;
 
-/** Errors for values that cannot be cast to their column. Stateless. */
+/** Errors for values that cannot be cast to their column's type. */
 final class CastFailures {
   private static final int SHOWN_CHARS_MAX = 60;
 
   private CastFailures() {}
 
-  /** Whether the SQL engine failed because it has no cast between the two types. */
+  /** Returns whether DuckDB failed because it has no cast between the two types. */
   static boolean isUnsupported(SQLException failure, String sourceType, Types.NestedField field) {
     return SqlFailures.messageOf(failure)
         .contains(sourceType + " -> " + SqlTypeNames.of(field.type()) + ")");
@@ -22,20 +22,20 @@ final class CastFailures {
       Types.NestedField field, String sourceType, SQLException failure) {
     return new WeirException(
         ErrorCode.TYPE_MISMATCH,
-        "column %s is %s, what is to be written is %s"
+        "column %s is %s, but the value to write is %s"
             .formatted(field.name(), SqlTypeNames.of(field.type()), sourceType),
-        "Convert it in the statement, or change the order of the columns.",
+        "Cast the value in the statement, or change the order of the columns.",
         failure);
   }
 
   /**
-   * @param place such as {@code row 3} or {@code line 4}
+   * @param place the value's position, such as {@code row 3} or {@code line 4}
    */
   static WeirException invalidValue(
       String place, Types.NestedField field, String value, SQLException failure) {
     return new WeirException(
         ErrorCode.VALUE_ERROR,
-        "%s, column %s: '%s' is no %s, or out of its range"
+        "%s, column %s: '%s' is not a valid %s, or is out of range"
             .formatted(place, field.name(), shortened(value), SqlTypeNames.of(field.type())),
         "Nothing was written. Fix the value, or use TRY_CAST to make it NULL.",
         failure);

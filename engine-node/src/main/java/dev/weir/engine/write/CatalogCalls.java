@@ -2,13 +2,13 @@ package dev.weir.engine.write;
 
 import java.util.function.Supplier;
 
-/** Calls of an Iceberg catalog with failures of Weir. Stateless. */
+/** Calls an Iceberg catalog and translates its exceptions to Weir errors. */
 public final class CatalogCalls {
 
   private CatalogCalls() {}
 
   /**
-   * @param what is done, as the end of "could not …"
+   * @param what the operation, phrased to complete "could not …"
    */
   public static <T> T call(String what, Supplier<T> request) {
     try {
@@ -18,7 +18,7 @@ public final class CatalogCalls {
     }
   }
 
-  /** As {@link #call} for what answers nothing. */
+  /** Like {@link #call}, for a request without a result. */
   public static void run(String what, Runnable request) {
     call(
         what,

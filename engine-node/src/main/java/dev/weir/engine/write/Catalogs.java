@@ -8,29 +8,30 @@ import org.apache.iceberg.catalog.SupportsNamespaces;
 import org.apache.iceberg.catalog.ViewCatalog;
 
 /**
- * Gives the Iceberg catalog that acts for a caller. The same object may implement tables, views and
- * namespaces, as RESTCatalog does. Thread-safe.
+ * Provides the Iceberg catalog that acts on behalf of a caller. One object may implement tables,
+ * views and namespaces, as RESTCatalog does. Thread-safe.
  */
 @FunctionalInterface
 public interface Catalogs {
 
-  /** The catalog of the caller's tenant, with the caller's rights. */
+  /** Returns the catalog of the caller's tenant, with the caller's privileges. */
   Catalog tables(Caller caller);
 
-  /** The namespaces of that catalog. */
+  /** Returns the namespace operations of the caller's catalog. */
   default SupportsNamespaces namespaces(Caller caller) {
     if (tables(caller) instanceof SupportsNamespaces namespaces) {
       return namespaces;
     }
     throw new WeirException(
-        ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog has no namespaces to change");
+        ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog does not support namespace changes");
   }
 
-  /** The views of that catalog. */
+  /** Returns the view operations of the caller's catalog. */
   default ViewCatalog views(Caller caller) {
     if (tables(caller) instanceof ViewCatalog views) {
       return views;
     }
-    throw new WeirException(ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog has no views");
+    throw new WeirException(
+        ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog does not support views");
   }
 }

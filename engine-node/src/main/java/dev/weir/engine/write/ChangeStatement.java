@@ -20,10 +20,10 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A DELETE (no assignments) or UPDATE against a table as it is now.
+ * A DELETE (no assignments) or UPDATE, bound to the table's current layout.
  *
- * @param check what rows the caller may leave
- * @param rows of parameters, for each of which it is meant; null: it has its parameters once
+ * @param check the row policy that the updated rows must satisfy
+ * @param rows the parameter rows of a batch execution; null for a single execution
  */
 record ChangeStatement(
     TableIdentifier name,
@@ -38,12 +38,15 @@ record ChangeStatement(
     return !assignments.isEmpty();
   }
 
-  /** Whether rows may end up with another key. */
+  /** Returns whether the statement assigns to a primary key column. */
   boolean changesKey() {
     return assignments.stream().anyMatch(each -> layout.isKey(layout.column(each.column())));
   }
 
-  /** Keys of the rows, then for an UPDATE the whole rows as they are to be. */
+  /**
+   * Returns a query for the keys of the affected rows, followed by the complete new rows for an
+   * UPDATE.
+   */
   ComposedSql query() {
     ComposedSql query = new ComposedSql(rows);
     String table = SqlText.name(alias == null ? name.name() : alias);
@@ -66,14 +69,18 @@ record ChangeStatement(
       query.add(" WHERE (").add(where).add("\n)");
     }
     if (rows != null || layout.keyColumns().isEmpty()) {
-      // As if one ran after the other: of two that mean the same row, the later one counts.
+      // Emulates sequential execution: if two parameter rows match the same table row, the later
+      // one wins.
       String latest = rows == null ? "" : " ORDER BY " + ParameterRows.NUMBER + " DESC";
       query.add(" QUALIFY row_number() OVER (PARTITION BY " + keys + latest + ") = 1");
     }
     return query;
   }
 
-  /** For each column of {@link #query} the column of the table that gets it; null: none. */
+  /**
+   * Returns the target table column of each column of {@link #query}; null for the leading key
+   * columns.
+   */
   List<@Nullable String> changedColumns() {
     List<@Nullable String> columns =
         new ArrayList<>(Collections.nCopies(layout.identity().size(), null));
@@ -96,7 +103,7 @@ record ChangeStatement(
     }
   }
 
-  /** What is assigned, by the exact name of the column. */
+  /** Returns the assigned expressions by exact column name. */
   static Map<String, SqlSlice> values(List<Assignment> assignments, TableLayout layout) {
     Map<String, SqlSlice> values = new LinkedHashMap<>();
     for (Assignment assignment : assignments) {
@@ -109,14 +116,14 @@ record ChangeStatement(
                 ErrorCode.SYNTAX_ERROR,
                 assignment.offset(),
                 assignment.column().length(),
-                "the column " + column + " is set twice",
-                "Set it once.");
+                "the column " + column + " is assigned twice",
+                "Remove one of the assignments.");
       }
     }
     return values;
   }
 
-  /** Columns of the query's rows as they are kept until the files are rewritten. */
+  /** Returns the layout in which the query's rows are staged until the data files are rewritten. */
   TableLayout stagedLayout() {
     List<Types.NestedField> fields = new ArrayList<>();
     AtomicInteger id = new AtomicInteger(layout.schema().highestFieldId());

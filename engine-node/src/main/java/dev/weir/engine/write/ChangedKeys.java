@@ -17,11 +17,11 @@ import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
-/** Holds the keys of staged changes against each other and against the table. Stateless. */
+/** Checks the keys of staged changes for duplicates, among themselves and against the table. */
 final class ChangedKeys {
   private ChangedKeys() {}
 
-  /** Bounds of the staged keys, told by the names that the table has for them. */
+  /** Returns a filter for the range of the staged keys, in terms of the table's column names. */
   static Expression range(
       List<WrittenFile> rows, List<Types.NestedField> oldKey, TableLayout layout) {
     List<Types.NestedField> named = new ArrayList<>();
@@ -34,7 +34,10 @@ final class ChangedKeys {
     return KeyRange.of(rows, named);
   }
 
-  /** Whether every value is between the least and the greatest, which a key's always are. */
+  /**
+   * Returns whether the column's bounds cover all its values: no nulls, NaNs or nested types. This
+   * always holds for a primary key.
+   */
   private static boolean hasBounds(List<WrittenFile> rows, Types.NestedField column) {
     return column.type().isPrimitiveType()
         && rows.stream()
@@ -54,12 +57,12 @@ final class ChangedKeys {
     if (twice.isPresent()) {
       throw new WeirException(
           ErrorCode.PRIMARY_KEY_DUPLICATE,
-          "the table has two rows with one key, which another engine has written: " + twice.get(),
+          "the table has two rows with the same key, written by another engine: " + twice.get(),
           "Nothing was written. Copy the table without the duplicates first.");
     }
   }
 
-  /** A new key must be that of no other new row, and of no row that stays. */
+  /** Checks that no new key collides with another new key or with the key of an unchanged row. */
   static void requireFree(
       TableWriter writer,
       StatementRun run,

@@ -16,13 +16,16 @@ import org.apache.iceberg.exceptions.RESTException;
 import org.apache.iceberg.exceptions.ServiceFailureException;
 import org.apache.iceberg.exceptions.ValidationException;
 
-/** Failures of the catalog as failures of Weir. Stateless. */
+/** Translates Iceberg catalog failures to Weir errors. */
 public final class CommitFailures {
   private static final int CAUSES_MAX = 20;
 
   private CommitFailures() {}
 
-  /** Whether somebody else changed the table, so that the statement can be tried again. */
+  /**
+   * Returns whether the failure is a conflict with a concurrent commit, so that the statement can
+   * be retried.
+   */
   public static boolean isConflict(RuntimeException failure) {
     return failure instanceof CommitFailedException || failure instanceof ValidationException;
   }
@@ -42,7 +45,7 @@ public final class CommitFailures {
   }
 
   /**
-   * @param what was to be done, as the end of "could not …"
+   * @param what the operation, phrased to complete "could not …"
    */
   public static WeirException of(RuntimeException failure, String what) {
     if (failure instanceof WeirException known) {
@@ -59,8 +62,9 @@ public final class CommitFailures {
       case CommitStateUnknownException unknown ->
           new WeirException(
               ErrorCode.COMMIT_STATE_UNKNOWN,
-              "it is not known whether the commit happened: the connection broke",
-              "Look at SHOW SNAPSHOTS before trying again.",
+              "the connection to the catalog failed, so it is unknown whether the "
+                  + "commit succeeded",
+              "Check SHOW SNAPSHOTS before trying again.",
               unknown);
       case CommitFailedException conflict -> conflict(conflict);
       case ValidationException conflict -> conflict(conflict);
@@ -72,7 +76,10 @@ public final class CommitFailures {
           new WeirException(ErrorCode.NAMESPACE_NOT_FOUND, message, null, missing);
       case NamespaceNotEmptyException full ->
           new WeirException(
-              ErrorCode.NAMESPACE_NOT_EMPTY, message, "Drop what is in it first.", full);
+              ErrorCode.NAMESPACE_NOT_EMPTY,
+              message,
+              "Drop the tables and views in the namespace first.",
+              full);
       case AlreadyExistsException there ->
           new WeirException(ErrorCode.ALREADY_EXISTS, message, null, there);
       case ForbiddenException forbidden ->
@@ -85,7 +92,7 @@ public final class CommitFailures {
     };
   }
 
-  // Iceberg wraps what its file layer and its catalog say; below may be a cause with a better name.
+  // Iceberg wraps errors from its FileIO and catalog, so look for a more specific cause.
   private static WeirException other(RuntimeException failure, String what, String message) {
     Throwable cause = failure.getCause();
     for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
@@ -105,7 +112,7 @@ public final class CommitFailures {
   private static WeirException conflict(RuntimeException failure) {
     return new WeirException(
         ErrorCode.COMMIT_CONFLICT,
-        "somebody else changed the table at the same time, again and again",
+        "the commit repeatedly conflicted with concurrent changes to the table",
         "Nothing was written; try again.",
         failure);
   }

@@ -13,36 +13,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query made of slices of a statement and text of our own, that remembers where each slice
- * stands, so that a failure in the query is told by its place in the statement. Not thread-safe.
+ * A query composed of slices of the user's statement and generated SQL. It tracks where each slice
+ * came from, so that an error in the query can be reported at its position in the statement. Not
+ * thread-safe.
  *
- * <p>The parameters of the slices are numbered anew: the engine wants them without gaps. With rows
- * of parameters they are columns of those.
+ * <p>Parameters are renumbered, because DuckDB requires consecutive numbers. In a batch execution
+ * they become columns of the parameter rows.
  */
 public final class ComposedSql {
   private final @Nullable ParameterRows rows;
   private final StringBuilder text = new StringBuilder();
   private final List<Part> parts = new ArrayList<>();
 
-  /** Those of the query are numbered by their place here, from 1. */
+  /** The query's parameters; each one's number is its one-based position in this list. */
   private final List<Parameter> parameters = new ArrayList<>();
 
-  /** Number in the query by index in the statement. */
+  /** Maps a parameter's index in the statement to its number in the query. */
   private final Map<Integer, Integer> numbers = new HashMap<>();
 
-  /** A parameter of the statement, by its number from 0, and where it stands first. */
+  /** A statement parameter: its zero-based index and its first occurrence. */
   private record Parameter(int index, StatementText statement, int offset, int length) {}
 
-  /** Text that stands in the statement at {@code offset} as well. */
+  /** A range of the query that corresponds to the statement's text at {@code offset}. */
   private record Part(int start, int end, StatementText statement, int offset) {}
 
-  /** For a statement that has its parameters once. */
+  /** Creates a query for a single execution. */
   public ComposedSql() {
     this(null);
   }
 
   /**
-   * @param rows null: the statement has its parameters once
+   * @param rows the parameter rows of a batch execution; null for a single execution
    */
   public ComposedSql(@Nullable ParameterRows rows) {
     this.rows = rows;
@@ -92,7 +93,7 @@ public final class ComposedSql {
         offset,
         length,
         "parameter " + (index + 1) + " has no value",
-        "The statement was sent with " + given + " values.");
+        "Supply a value for every parameter; the statement was sent with " + given + " values.");
   }
 
   private int numberOf(SqlSlice slice, SqlSlice.Parameter parameter) {
@@ -117,15 +118,15 @@ public final class ComposedSql {
     return rows;
   }
 
-  /** Which parameter of the statement each one of the query is, from 0. */
+  /** Returns the zero-based statement index of each query parameter. */
   List<Integer> indexes() {
     return parameters.stream().map(Parameter::index).toList();
   }
 
   /**
-   * The statement's context for the query, whose parameters have their values by their own numbers.
+   * Returns the statement's context with the parameter values reordered for this query.
    *
-   * @throws WeirException BAD_REQUEST when one has no value
+   * @throws WeirException BAD_REQUEST if a parameter has no value
    */
   public QueryContext bind(QueryContext context) {
     List<@Nullable Object> given = context.request().parameters();
@@ -144,7 +145,9 @@ public final class ComposedSql {
     return context.withParameters(values);
   }
 
-  /** The failure with its place in the statement; without a place when it is in text of our own. */
+  /**
+   * Maps the failure's position to the user's statement, or removes it if it lies in generated SQL.
+   */
   WeirException placed(WeirException failure) {
     SourcePosition position = failure.position();
     if (position == null) {

@@ -19,25 +19,29 @@ import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Writes the rows of a query as data files: sorted Parquet, ZSTD, with field ids, split at the
- * target size, and their statistics counted on the way. Stateless.
+ * Writes the rows of a query as data files: sorted, ZSTD-compressed Parquet with field IDs, split
+ * at the target file size. Statistics are collected while writing.
  */
 public final class DataFileWriter {
 
-  /** More files than that are cut while they are written, at the cost of their order. */
+  /**
+   * Above this number of files, DuckDB splits the output while writing, which loses the sort order.
+   */
   private static final int CUTS_MAX = 64;
 
-  /** The engine's name for the number of a row in its file; a column of that name hides it. */
+  /**
+   * DuckDB's virtual column for a row's position in its file. A real column with this name hides
+   * it.
+   */
   private static final String ROW_NUMBER = "file_row_number";
 
   private DataFileWriter() {}
 
   /**
-   * @param connection that runs the query and may write {@code folder}
-   * @param source a query whose columns are those of the layout's schema, by name, and of their
-   *     types
-   * @param folder empty or not there
-   * @return the files, in the order of their rows; none when there is no row
+   * @param connection runs the query and must be allowed to write to {@code folder}
+   * @param source a query whose columns have the names and types of the layout's schema
+   * @param folder an empty or nonexistent directory
+   * @return the files in row order; empty if there are no rows
    */
   public static List<WrittenFile> write(
       StatementRun run, DuckDBConnection connection, String source, TableLayout layout, Path folder)
@@ -72,8 +76,8 @@ public final class DataFileWriter {
   }
 
   /**
-   * Cuts a file that is too large into others. The engine can close a file at a size, but then its
-   * threads write row groups as they come, and the key's order is lost.
+   * Splits an oversized file. DuckDB can roll over to a new file at a size limit, but its threads
+   * then write row groups in arbitrary order, which loses the key order.
    */
   private static List<Statistics> cut(
       StatementRun run,
@@ -112,9 +116,9 @@ public final class DataFileWriter {
   }
 
   /**
-   * Writes the rows of a query, in their order, as one file.
+   * Writes the rows of a query to one file, preserving their order.
    *
-   * @return how many bytes it has
+   * @return the file size in bytes
    */
   static long stage(
       StatementRun run, DuckDBConnection connection, String rows, TableLayout layout, Path target)
@@ -122,7 +126,7 @@ public final class DataFileWriter {
     return copy(run, connection, rows, layout, target, "").getFirst().bytes();
   }
 
-  /** Writes some rows of a staged file, which follow each other, as a file of their own. */
+  /** Writes a contiguous range of rows from a staged file to a separate file. */
   static WrittenFile part(
       StatementRun run,
       DuckDBConnection connection,
@@ -216,7 +220,8 @@ public final class DataFileWriter {
     return List.copyOf(values);
   }
 
-  // Text of thousands of characters: the writer keeps no bounds, so the column is read once more.
+  // DuckDB's writer omits bounds for very long strings, so compute them by reading the column
+  // again.
   private static void addMissingBounds(
       StatementRun run,
       DuckDBConnection connection,

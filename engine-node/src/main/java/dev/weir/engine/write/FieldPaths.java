@@ -9,21 +9,20 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
-/** How DuckDB's Parquet writer names the fields of a schema. Stateless. */
+/** Maps the fields of an Iceberg schema to the paths that DuckDB's Parquet writer uses. */
 final class FieldPaths {
 
   private FieldPaths() {}
 
   /**
-   * A field that has a column chunk of its own.
+   * A primitive field, which has its own column chunk.
    *
-   * @param field of the schema
-   * @param bounded whether its least and greatest value say something about rows: not inside lists
-   *     and maps
+   * @param field the schema field
+   * @param bounded whether its bounds can be used to filter rows; false inside lists and maps
    */
   record Leaf(Types.NestedField field, boolean bounded) {}
 
-  /** Leaves by the path that RETURN_STATS gives them: {@code "a"."b"}. */
+  /** Returns the leaves by their path in RETURN_STATS, such as {@code "a"."b"}. */
   static Map<String, Leaf> leaves(Schema schema) {
     Map<String, Leaf> leaves = new LinkedHashMap<>();
     for (Types.NestedField field : schema.columns()) {
@@ -44,7 +43,7 @@ final class FieldPaths {
     }
   }
 
-  /** The FIELD_IDS option: every field of the file carries its id of the schema. */
+  /** Returns the FIELD_IDS option, which gives every field in the file its Iceberg field ID. */
   static String fieldIds(Schema schema) {
     List<String> entries = new ArrayList<>();
     for (Types.NestedField field : schema.columns()) {

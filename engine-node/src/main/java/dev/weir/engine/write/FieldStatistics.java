@@ -3,14 +3,14 @@ package dev.weir.engine.write;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a data file holds in one field. Immutable.
+ * The statistics of one field in a data file. Immutable.
  *
- * @param bytes compressed
- * @param values nulls included
- * @param nulls how many
- * @param nans how many; 0 where the type has none
- * @param lower least value as Iceberg has it, NaN left out; null when there is none
- * @param upper greatest value; null as {@code lower}
+ * @param bytes the compressed size
+ * @param values the number of values, including nulls
+ * @param nulls the number of nulls
+ * @param nans the number of NaNs; 0 for types without NaN
+ * @param lower the minimum in Iceberg's representation, excluding NaN; null if there is none
+ * @param upper the maximum; null if there is none
  */
 record FieldStatistics(
     long bytes,

@@ -16,8 +16,8 @@ import org.apache.iceberg.util.UnicodeUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statistics of a file as the manifest keeps them: how much of each column is the table's choice
- * ({@code write.metadata.metrics.*}), and cut text stays a bound. Stateless.
+ * Converts a file's statistics to manifest metrics. The table's {@code write.metadata.metrics.*}
+ * properties determine the level of detail, and truncated strings remain valid bounds.
  */
 final class FileMetrics {
 
@@ -35,7 +35,7 @@ final class FileMetrics {
             (id, field) -> {
               Type type = schema.findType(id);
               if (type == null) {
-                return; // a column of Iceberg's own, which nobody filters by
+                return; // an Iceberg metadata column, never used in filters
               }
               sizes.put(id, field.bytes());
               MetricsMode mode = config.columnMode(id);
@@ -74,7 +74,8 @@ final class FileMetrics {
     return value;
   }
 
-  // There may be no upper bound of that length, as for text of U+10FFFF only; then none is kept.
+  // A truncated upper bound may not exist, as for a string of only U+10FFFF; the bound is then
+  // omitted.
   private static @Nullable Object upperBound(@Nullable Object value, MetricsMode mode) {
     if (mode instanceof MetricsModes.Truncate truncate) {
       if (value instanceof String text) {

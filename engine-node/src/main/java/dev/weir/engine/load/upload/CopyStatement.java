@@ -14,19 +14,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The COPY that an upload becomes. Everything of the request is quoted, nothing is pasted.
+ * The COPY statement that loads an upload. All input from the request is quoted or validated, to
+ * prevent SQL injection.
  *
- * @param table quoted name
- * @param columns of the table, quoted, in the order of the file; empty: as the file names them
- * @param options of COPY, quoted, in order
+ * @param table the quoted table name
+ * @param columns the quoted table columns in the file's column order; empty to match by the file's
+ *     column names
+ * @param options the COPY options, with quoted values
  */
 public record CopyStatement(String table, List<String> columns, List<String> options) {
   private static final Pattern OPTION = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,63}");
 
-  /** Parameter that tells which tool sends the file. */
+  /** The request parameter that identifies the client sending the file. */
   static final String ORIGIN = "origin";
 
-  /** Parameter that marks the body as an archive of files. */
+  /** The request parameter that marks the body as an archive of files. */
   static final String ARCHIVE = "archive";
 
   private static final String COLUMNS = "columns";
@@ -34,7 +36,7 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
 
   /**
    * @param table {@code namespace.table}
-   * @param parameters options by name, as {@code onError} or {@code on_error}
+   * @param parameters the options by name, written as {@code onError} or {@code on_error}
    */
   public static CopyStatement of(
       String table, @Nullable String format, Map<String, List<String>> parameters) {
@@ -52,12 +54,12 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
     return new CopyStatement(tableName(table), columns(parameters), options);
   }
 
-  /** The statement for a file of that reference. */
+  /** Returns the statement that loads the referenced file. */
   public String from(String reference) {
     return from(List.of(reference));
   }
 
-  /** The statement that loads the files of these references together. */
+  /** Returns the statement that loads the referenced files together. */
   public String from(List<String> references) {
     String files = String.join(", ", references.stream().map(SqlText::string).toList());
     String list = columns.isEmpty() ? "" : " (" + String.join(", ", columns) + ")";
@@ -65,7 +67,7 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
     return options.isEmpty() ? source : source + " (" + String.join(", ", options) + ")";
   }
 
-  /** Names separated by commas. */
+  /** Parses and quotes the comma-separated {@code columns} parameter. */
   private static List<String> columns(Map<String, List<String>> parameters) {
     return parameters.getOrDefault(COLUMNS, List.of()).stream()
         .flatMap(names -> Stream.of(names.split(",")))
@@ -75,25 +77,27 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
         .toList();
   }
 
-  /** {@code namespace.table}: the last point is the one between them. */
+  /** Quotes {@code namespace.table}, splitting it at the last dot. */
   private static String tableName(String table) {
     int point = table.lastIndexOf('.');
     if (point <= 0 || point == table.length() - 1) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'" + table + "' is not the name of a table.",
+          "'" + table + "' is not a valid table name.",
           "Write it as namespace.table.");
     }
     return SqlText.name(table.substring(0, point)) + "." + SqlText.name(table.substring(point + 1));
   }
 
-  /** {@code onError} to {@code ON_ERROR}. */
+  /**
+   * Converts a parameter name such as {@code onError} to an option name such as {@code ON_ERROR}.
+   */
   private static String optionName(String parameter) {
     if (!OPTION.matcher(parameter).matches()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'" + parameter + "' is not an option.",
-          "Options are words, as in onError=report.");
+          "'" + parameter + "' is not a valid option name.",
+          "Use letters, digits and _ in option names, as in onError=report.");
     }
     return parameter.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
   }

@@ -16,7 +16,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Uploads beside the gateway of this process: the body waits in a file for its COPY. */
+/**
+ * Handles uploads for a gateway in the same process. The request body is stored in a file until its
+ * COPY statement ends.
+ */
 public final class LocalUploads implements FileUploads {
   private static final Logger LOG = LoggerFactory.getLogger(LocalUploads.class);
 
@@ -30,11 +33,11 @@ public final class LocalUploads implements FileUploads {
     this.previewer = previewer;
   }
 
-  /** Says how a file that was sent would be loaded. */
+  /** Previews how an uploaded file would be loaded. */
   @FunctionalInterface
   public interface Previewer {
     /**
-     * @throws InterruptedException when the process is stopping
+     * @throws InterruptedException if the process is shutting down
      */
     FilePreview preview(FileUpload sent, Upload file) throws InterruptedException;
   }
@@ -63,7 +66,7 @@ public final class LocalUploads implements FileUploads {
     if (!archive.getLast().equals("tar")) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "archive cannot be " + archive.getLast(),
+          "unsupported archive format " + archive.getLast(),
           "Send several files as a tar archive, with archive=tar.");
     }
     return uploads.receiveTar(sent.caller(), body);
@@ -76,13 +79,13 @@ public final class LocalUploads implements FileUploads {
       return previewer.preview(sent, upload);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");
+      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is shutting down");
     } finally {
       uploads.discard(upload);
     }
   }
 
-  /** The command line says that it is one; whoever says nothing is a client of the REST API. */
+  /** The CLI identifies itself with a parameter; any other request counts as a REST client. */
   private static Origin.Kind originOf(FileUpload sent) {
     List<String> said = sent.options().getOrDefault(CopyStatement.ORIGIN, List.of());
     return said.contains(Origin.Kind.CLI.name()) ? Origin.Kind.CLI : Origin.Kind.REST;

@@ -4,17 +4,17 @@ import dev.weir.contracts.query.Caller;
 import java.nio.file.Path;
 
 /**
- * A file that a caller has sent, until it is loaded.
+ * An uploaded file that is waiting to be loaded.
  *
- * @param id not to be guessed
- * @param owner who sent it and who alone may load it
- * @param fileName as the sender calls it, for messages; never a path of this machine
- * @param file where it is
- * @param bytes of it
+ * @param id an unguessable ID
+ * @param owner the caller who uploaded the file, and the only one who may load it
+ * @param fileName the client's name for the file, used in messages; never a local path
+ * @param file the local path
+ * @param bytes the file size
  */
 public record Upload(String id, Caller owner, String fileName, Path file, long bytes) {
 
-  /** What {@code COPY … FROM} calls it. */
+  /** Returns the reference used in {@code COPY … FROM}. */
   public String reference() {
     return UploadFolder.REFERENCE_PREFIX + id;
   }

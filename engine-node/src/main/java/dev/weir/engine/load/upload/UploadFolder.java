@@ -20,21 +20,21 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * Where sent files wait to be loaded. {@code COPY t FROM 'upload:ID'} reads one, and only its
- * sender can. The folder is wiped at start: what was being sent when a process died is sent again.
- * Thread-safe.
+ * The directory where uploaded files wait to be loaded. {@code COPY t FROM 'upload:ID'} reads a
+ * file, and only its uploader may do so. Leftover uploads are deleted at startup, so clients must
+ * resend them after a crash. Thread-safe.
  */
 public final class UploadFolder {
-  /** What comes before the id in {@code COPY … FROM}. */
+  /** The prefix of an upload reference in {@code COPY … FROM}. */
   public static final String REFERENCE_PREFIX = "upload:";
 
-  /** Suggested limit of one file. */
+  /** The default size limit of one file. */
   public static final long BYTES_MAX = 100L << 30;
 
-  /** Suggested space that uploads leave free. */
+  /** The default amount of disk space that uploads leave free. */
   public static final long DISK_RESERVE_BYTES = 512L << 20;
 
-  /** Files of one load. */
+  /** Maximum number of files in one load. */
   private static final int FILES_MAX = 1_000;
 
   private static final int BUFFER_BYTES = 1 << 20;
@@ -53,10 +53,11 @@ public final class UploadFolder {
   }
 
   /**
-   * Makes or wipes {@code folder}.
+   * Creates {@code folder} if necessary and deletes leftover uploads.
    *
-   * @param bytesMax of one file; a larger one is refused with BAD_INPUT_FILE
-   * @param diskReserveBytes that uploads leave free; beyond it DISK_FULL
+   * @param bytesMax the size limit of one file; a larger file fails with BAD_INPUT_FILE
+   * @param diskReserveBytes the disk space to leave free; an upload that would use it fails with
+   *     DISK_FULL
    */
   public static UploadFolder open(Path folder, long bytesMax, long diskReserveBytes)
       throws IOException {
@@ -70,11 +71,11 @@ public final class UploadFolder {
   }
 
   /**
-   * Reads {@code body} to its end into a file; a body that breaks off leaves nothing.
+   * Stores {@code body} in a file. If the transfer fails, the file is deleted.
    *
-   * @param fileName as the sender calls it
-   * @param expectedBytes as announced, to refuse early; -1 when unknown
-   * @throws WeirException BAD_INPUT_FILE when it is too large, DISK_FULL
+   * @param fileName the client's name for the file
+   * @param expectedBytes the declared size, used to fail early; -1 if unknown
+   * @throws WeirException BAD_INPUT_FILE if the file is too large, DISK_FULL
    */
   public Upload receive(Caller owner, String fileName, long expectedBytes, InputStream body)
       throws IOException {
@@ -83,9 +84,10 @@ public final class UploadFolder {
   }
 
   /**
-   * Receives each file of a tar archive; a body that breaks off leaves nothing.
+   * Stores each file of a tar archive. If the transfer fails, all of them are deleted.
    *
-   * @throws WeirException as {@link #receive}; BAD_INPUT_FILE unless it is an archive with files
+   * @throws WeirException as for {@link #receive}; BAD_INPUT_FILE if the body is not an archive
+   *     with at least one file
    */
   public List<Upload> receiveTar(Caller owner, InputStream body) throws IOException {
     List<Upload> received = new ArrayList<>();
@@ -97,10 +99,10 @@ public final class UploadFolder {
           received.add(receive(owner, entry.getName(), entry.getSize(), tar));
         }
       }
-      // The padding: a transfer that breaks off between two files fails here.
+      // Drain the padding, so that a transfer that was cut off between two files fails here.
       body.transferTo(OutputStream.nullOutputStream());
       if (received.isEmpty()) {
-        throw new IOException("no file");
+        throw new IOException("the archive has no files");
       }
       return received;
     } catch (IOException | RuntimeException failure) {
@@ -118,27 +120,27 @@ public final class UploadFolder {
   }
 
   /**
-   * @throws WeirException BAD_REQUEST if one load may not have so many files
+   * @throws WeirException BAD_REQUEST if the count exceeds the limit for one load
    */
   public static void requireFileCount(int count) {
     if (count > FILES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "A load has at most " + FILES_MAX + " files.",
+          "A load can have at most " + FILES_MAX + " files.",
           "Nothing was loaded. Split the files into several loads.");
     }
   }
 
-  /** Writes what was sent into a file that is not there yet. */
+  /** Writes the uploaded content to a new file. */
   @FunctionalInterface
   public interface Content {
     void writeTo(Path file) throws IOException;
   }
 
   /**
-   * Keeps what {@code content} writes; when it fails, nothing is left.
+   * Registers the file that {@code content} writes. If writing fails, the file is deleted.
    *
-   * @throws WeirException DISK_FULL when there is no room for anything
+   * @throws WeirException DISK_FULL if the disk is already at its reserve
    */
   public Upload keep(Caller owner, String fileName, Content content) throws IOException {
     requireRoom(0);
@@ -156,10 +158,10 @@ public final class UploadFolder {
   }
 
   /**
-   * The file that a COPY names.
+   * Resolves a file reference of a COPY statement.
    *
-   * @param reference {@code upload:ID}; anything else is no upload
-   * @return empty when there is none, or it is somebody else's
+   * @param reference {@code upload:ID}; any other form returns empty
+   * @return empty if the upload does not exist or belongs to another user
    */
   public Optional<Upload> find(String reference, Caller caller) {
     if (!reference.startsWith(REFERENCE_PREFIX)) {
@@ -170,7 +172,7 @@ public final class UploadFolder {
         .filter(upload -> upload.owner().id().equals(caller.id()));
   }
 
-  /** Deletes it. Nothing happens when it is gone already. */
+  /** Deletes an upload. Does nothing if it is already deleted. */
   public void discard(Upload upload) throws IOException {
     uploads.remove(upload.id());
     Files.deleteIfExists(upload.file());
@@ -199,8 +201,8 @@ public final class UploadFolder {
     if (free - bytes < diskReserveBytes) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
-          "The file does not fit the disk: " + free + " bytes are free.",
-          "Free some space on the disk of the data folder and send it again.");
+          "There is not enough disk space for the file: " + free + " bytes are free.",
+          "Free some space on the disk of the data directory, then upload the file again.");
     }
   }
 

@@ -1,4 +1,4 @@
-/** Files that callers send to be loaded into tables. */
+/** Files that clients upload to be loaded into tables. */
 @NullMarked
 package dev.weir.engine.load.upload;
 

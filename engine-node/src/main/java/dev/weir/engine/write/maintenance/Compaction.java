@@ -40,9 +40,10 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Makes large, sorted data files of small ones and of those that other engines have deleted rows
- * of. Each is one commit, which changes no row: what was done before a failure or a cancel stays.
- * Files that somebody changes meanwhile are left to the next time. Thread-safe.
+ * Rewrites small data files, and files with deletes written by other engines, as large sorted
+ * files. Each group of files is one commit that changes no rows, so groups completed before a
+ * failure or cancellation stay committed. Files that are modified concurrently are left for the
+ * next run. Thread-safe.
  */
 public final class Compaction {
   private final TableWriter writer;
@@ -56,12 +57,12 @@ public final class Compaction {
   }
 
   /**
-   * What was done.
+   * The result of a compaction.
    *
-   * @param removed data files that went
-   * @param added data files that came for them
-   * @param rows in those
-   * @param bytes of those
+   * @param removed the number of data files removed
+   * @param added the number of data files added
+   * @param rows the number of rows in the added files
+   * @param bytes the total size of the added files
    */
   public record Outcome(int removed, int added, long rows, long bytes) {
     private static final Outcome NOTHING = new Outcome(0, 0, 0, 0);
@@ -80,7 +81,7 @@ public final class Compaction {
     Table table = VerifiedCommits.load(catalogs, name, context);
     StatementRun run = new StatementRun(context, progress);
     Outcome done = Outcome.NOTHING;
-    // What was tried or made is not looked at again, so that this comes to an end.
+    // Skip files that were already attempted or written, so that the loop terminates.
     Set<String> seen = new HashSet<>();
     while (true) {
       Snapshot base = table.currentSnapshot();
@@ -140,7 +141,7 @@ public final class Compaction {
     }
   }
 
-  /** Whatever goes wrong, no row may be lost by it. */
+  /** Safety check that the rewrite neither lost nor added rows. */
   private static void requireAll(List<FileScanTask> group, long written) {
     long rows = group.stream().mapToLong(file -> file.file().recordCount()).sum();
     long deletedMax = 0;
@@ -151,16 +152,16 @@ public final class Compaction {
         exact &= isVector(delete);
       }
     }
-    // Files of positions may name a row twice, and one value may delete many.
+    // Only deletion vectors give exact counts: position deletes may list a row twice, and an
+    // equality delete may match many rows.
     if (written > rows || (exact && written != rows - deletedMax)) {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
-          "data files of the table have "
+          "the table's data files have "
               + written
-              + " rows that are not deleted, and their"
-              + " manifests say "
+              + " live rows, but their manifests record "
               + (rows - deletedMax),
-          "Nothing was changed. Look at SHOW FILES, and restore the file that is not whole.");
+          "Nothing was changed. Check SHOW FILES and restore the incomplete file.");
     }
   }
 
@@ -168,7 +169,10 @@ public final class Compaction {
     return delete.format() == FileFormat.PUFFIN;
   }
 
-  /** False when somebody has changed the files meanwhile, or deleted rows of them. */
+  /**
+   * Commits the rewrite. Returns false if a concurrent commit changed the files or deleted rows
+   * from them.
+   */
   private boolean commit(
       Table table, Snapshot base, List<FileScanTask> group, List<DataFile> added, StagedWork work) {
     try {
