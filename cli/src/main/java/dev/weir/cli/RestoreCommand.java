@@ -27,25 +27,26 @@ import picocli.CommandLine.Spec;
 /** {@code weir restore}. */
 @Command(
     name = "restore",
-    description = "Make a new data folder of a backup.",
+    description = "Restore a backup into a new data directory.",
     footer = {
       "",
       "  ./weir restore /mnt/backups --data new-folder",
       "  ./weir up --data new-folder",
       "",
-      "Tables go into the folder, or into the bucket that WEIR_STORAGE_BUCKET names, as at ./weir up."
+      "Tables are restored into the directory, or into the bucket in "
+          + "WEIR_STORAGE_BUCKET, as with ./weir up."
     })
 final class RestoreCommand implements Callable<Integer> {
   @Mixin Place target;
   @Spec CommandSpec spec;
 
-  @Parameters(paramLabel = "PLACE", description = "What ./weir backup was given.")
+  @Parameters(paramLabel = "PLACE", description = "Backup location, as passed to ./weir backup.")
   String place;
 
   @Option(
       names = "--backup",
       paramLabel = "ID",
-      description = "Which one, of those that ./weir backup --list names (default: the newest).")
+      description = "ID of the backup, as shown by ./weir backup --list (default: the newest).")
   @Nullable String id;
 
   @Override
@@ -89,7 +90,7 @@ final class RestoreCommand implements Callable<Integer> {
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
                     "There is no complete backup in " + place + ".",
-                    "Name the place that ./weir backup was given."));
+                    "Specify the location that was passed to ./weir backup."));
   }
 
   private static void requireEmpty(DataFolder folder) throws IOException {
@@ -100,13 +101,13 @@ final class RestoreCommand implements Callable<Integer> {
       if (entries.findAny().isPresent()) {
         throw new WeirException(
             ErrorCode.DATA_FOLDER_UNUSABLE,
-            "The folder " + folder.root() + " is not empty.",
-            "Give a new folder with --data, or move this one away first.");
+            "The directory " + folder.root() + " is not empty.",
+            "Specify a new directory with --data, or move the existing one first.");
       }
     }
   }
 
-  /** The folder was empty before: all that is in it was restored. */
+  /** Deletes a partial restore. The directory was empty beforehand, so no other data is lost. */
   private static void empty(DataFolder folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder.root())) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Has a worker write the whole result of a query as a file, and fetches that. */
+/** Submits an export job for a query and downloads the resulting file. */
 final class ResultExport {
   private static final long LOOK_MILLIS = 200;
 
@@ -59,11 +59,11 @@ final class ResultExport {
             () ->
                 new WeirException(
                     ErrorCode.BAD_REQUEST,
-                    "The name " + name + " does not say what the file is to be.",
-                    "Let it end in .csv, .xlsx or .parquet."));
+                    "Cannot determine the export format from the file name " + name + ".",
+                    "Use the extension .csv, .xlsx or .parquet."));
   }
 
-  /** The job at its end. It is cancelled when the command is interrupted. */
+  /** Waits for the job to finish and returns it. Cancels the job if the command is interrupted. */
   private JsonNode await(JsonNode submitted) throws InterruptedException {
     String path = "/api/v1/jobs/" + submitted.path("id").asText();
     Thread canceller = new Thread(() -> client.delete(path));

@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How {@code weir sql} prints rows. All but {@link #table} stream a result of any size. */
+/** The output formats of {@code weir sql}. All except {@link #table} stream results of any size. */
 enum ResultFormat {
-  /** For people: aligned columns, cut at 1,000 rows. */
+  /** Human-readable aligned columns, truncated at 1,000 rows. */
   table {
     @Override
     void print(ApiClient client, String id, OutputStream out) throws IOException {
@@ -22,7 +22,7 @@ enum ResultFormat {
       long total = page.path("rowCount").asLong();
       if (total > TABLE_ROWS_MAX) {
         writer.write(
-            "(%,d of %,d rows; --format csv prints all)%n".formatted(TABLE_ROWS_MAX, total));
+            "(%,d of %,d rows; use --format csv to print all)%n".formatted(TABLE_ROWS_MAX, total));
       }
       writer.flush();
     }
@@ -60,7 +60,7 @@ enum ResultFormat {
       return "\n";
     }
   },
-  /** One JSON object a line; of columns with one name, all but the first get a number. */
+  /** One JSON object per line. Duplicate column names get a numeric suffix. */
   json {
     @Override
     void print(ApiClient client, String id, OutputStream out) throws IOException {
@@ -95,7 +95,7 @@ enum ResultFormat {
   /** Writes a result; {@code out} stays open for the next one. */
   abstract void print(ApiClient client, String id, OutputStream out) throws IOException;
 
-  /** What is written between two results. */
+  /** Returns the separator written between two results. */
   String separator() {
     return "";
   }
@@ -110,7 +110,7 @@ enum ResultFormat {
       JsonNode page = page(client, id, offset, PAGE_ROWS);
       sink.accept(offset == 0, page);
       offset += page.path("rows").size();
-      boolean unread = System.out.checkError(); // by head, which has seen enough
+      boolean unread = System.out.checkError(); // the pipe's reader, such as head, has exited
       if (unread || page.path("rows").isEmpty() || offset >= page.path("rowCount").asLong()) {
         return;
       }

@@ -15,14 +15,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between the rows that a chart has and those that it would have, side by side. For
- * one comparison.
+ * A side-by-side comparison of a chart's current rows with the rows it would have after a change.
+ * Single-use.
  */
 final class RowsDifference {
-  /** Rows that are shown; the others are counted. */
+  /** The maximum number of differing rows to print; the rest are only counted. */
   static final int ROWS_SHOWN = 5;
 
-  /** The same figure, added up in another order, is the same within this share of it. */
+  /**
+   * The relative tolerance for numbers, which absorbs differences in floating-point summation
+   * order.
+   */
   private static final double NOISE = 1e-9;
 
   private static final MathContext SHOWN = new MathContext(6);
@@ -43,19 +46,22 @@ final class RowsDifference {
   private record Pair(@Nullable JsonNode old, @Nullable JsonNode now) {}
 
   /**
-   * The difference in words and rows.
+   * Returns a summary of the differences and a table of the differing rows.
    *
-   * @param old the answer with {@code columns} and {@code rows} that the chart has now
-   * @param now the one that it would have
-   * @param named columns that can name a row, the first of them where these are enough
-   * @param drawn columns that the chart shows; none: all
+   * @param old the chart's current result, with {@code columns} and {@code rows}
+   * @param now the result after the change
+   * @param named the candidate key columns; the shortest unique prefix is used
+   * @param drawn the columns that the chart displays; empty to compare all
    */
   static String text(JsonNode old, JsonNode now, List<String> named, List<String> drawn) {
     RowsDifference difference = new RowsDifference(old, now);
     return difference.text(difference.keys(named), drawn);
   }
 
-  /** The fewest of the columns that name each row; none when even all do not. */
+  /**
+   * Returns the shortest prefix of the columns that uniquely identifies each row, or an empty list
+   * if there is none.
+   */
   private List<String> keys(List<String> named) {
     return IntStream.rangeClosed(1, named.size())
         .mapToObj(count -> named.subList(0, count))
@@ -85,7 +91,7 @@ final class RowsDifference {
                         || columns.stream().anyMatch(column -> differs(pair, column)))
             .toList();
     if (different.isEmpty()) {
-      return "the same numbers";
+      return "the data is unchanged";
     }
     List<Pair> shown = different.subList(0, Math.min(ROWS_SHOWN, different.size()));
     String head = different.size() + " of " + all.size() + " rows differ";
@@ -146,7 +152,7 @@ final class RowsDifference {
     return keys.stream().map(key -> new Pair(old.get(key), now.get(key))).toList();
   }
 
-  /** Rows of the same place, where nothing names them. */
+  /** Pairs rows by position, for results without a unique key. */
   private List<Pair> pairs() {
     List<Pair> pairs = new ArrayList<>();
     for (int i = 0; i < Math.max(old.path("rows").size(), now.path("rows").size()); i++) {
@@ -169,7 +175,7 @@ final class RowsDifference {
     return row == null || at < 0 ? ABSENT : row.path(at);
   }
 
-  /** A fraction with as many digits as somebody compares. */
+  /** Rounds a fractional number to six significant digits for display. */
   private static JsonNode rounded(JsonNode cell) {
     if (!cell.isNumber() || cell.isIntegralNumber()) {
       return cell;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 
-/** A running Weir as the backup reads it, through its REST API. */
+/** A {@link BackupSource} that reads from a running server through its REST API. */
 record RunningSource(ApiClient client) implements BackupSource {
 
   @Override

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code weir search}. */
 @Command(
     name = "search",
-    description = "Look after the index in which Ctrl K finds things.",
+    description = "Manage the search index of the web UI (Ctrl+K).",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = SearchRebuildCommand.class,
     footer = {"", "  ./weir search rebuild"})
@@ -18,6 +18,6 @@ final class SearchCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "A command is missing: rebuild writes the search index anew.");
+        spec.commandLine(), "Missing subcommand. Use rebuild to rebuild the search index.");
   }
 }

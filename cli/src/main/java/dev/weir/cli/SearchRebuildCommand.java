@@ -8,7 +8,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "rebuild",
     description =
-        "Write the index anew, from the database and the catalog. Searches go on meanwhile.")
+        "Rebuild the search index from the metadata DB and the catalog. Search stays "
+            + "available.")
 final class SearchRebuildCommand implements Callable<Integer> {
   @Mixin Target target;
 
@@ -21,9 +22,7 @@ final class SearchRebuildCommand implements Callable<Integer> {
             .path("objects")
             .asLong();
     System.out.println(
-        "The search index was written anew: "
-            + objects
-            + (objects == 1 ? " object." : " objects."));
+        "The search index was rebuilt: " + objects + (objects == 1 ? " object." : " objects."));
     return 0;
   }
 }

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Command lines of the all-in-one process. */
+/** Builds the JVM command lines of the standalone server. */
 final class ServerCommand {
   /**
-   * Small, because a laptop has other things to do: heap for plans and pages, direct memory for
-   * Arrow batches in flight. The SQL engine's memory is its own and limited by the engine's
-   * configuration.
+   * Small limits, because standalone mode shares a workstation. The heap holds plans and pages;
+   * direct memory holds in-flight Arrow batches. The SQL engine allocates its own memory, which the
+   * engine configuration limits.
    */
   private static final List<String> MEMORY =
       List.of(
@@ -29,9 +29,9 @@ final class ServerCommand {
           "-XX:+ExitOnOutOfMemoryError");
 
   /**
-   * The JVM compiles to the last only what this very process runs again and again, not what the
-   * training did: half of what a start needed of the processors went into that. Measured: 12 s of a
-   * core with the defaults, 6.7 s so, 5.8 s without the second compiler, which plans over many
+   * Restricts C2 compilation to methods that are hot in this process, rather than those that were
+   * hot in the training run, which took half of the CPU time at startup. Measured startup CPU time:
+   * 12 s with the defaults, 6.7 s with these flags, and 5.8 s without C2, which plans over many
    * files need.
    */
   private static final List<String> COMPILER =
@@ -43,12 +43,12 @@ final class ServerCommand {
           "-XX:Tier4CompileThreshold=600000",
           "-XX:Tier4BackEdgeThreshold=1600000");
 
-  /** One that takes longer was killed with its machine. */
+  /** The age after which an unfinished training run is assumed to have been killed. */
   private static final Duration TRAINING_MAX = Duration.ofHours(1);
 
   private ServerCommand() {}
 
-  /** The line that serves {@code data}. */
+  /** Returns the command line of a server on the data directory {@code data}. */
   static List<String> line(Path data, int httpPort, int flightPort, List<Path> apply) {
     List<String> line = java();
     if (Files.exists(aotCache())) {
@@ -70,8 +70,9 @@ final class ServerCommand {
   }
 
   /**
-   * The line that starts, exercises and ends a process on a throw-away folder, writing the start-up
-   * cache. The cache appears whole or not at all. From this call on another start makes none.
+   * Returns the command line of a training run, which exercises a server on a temporary directory
+   * and writes the AOT cache atomically. Also creates a marker file that keeps other starts from
+   * training concurrently.
    */
   static List<String> trainingLine() throws IOException {
     Path cache = aotCache();
@@ -93,8 +94,8 @@ final class ServerCommand {
   }
 
   /**
-   * Whether a training would help: not where another user has installed Weir, nor while another
-   * start makes the cache.
+   * Returns whether to start a training run. False if the cache exists, the installation is
+   * read-only, or another start is already training.
    */
   static boolean canMakeAotCache() throws IOException {
     if (Files.exists(aotCache()) || !Files.isWritable(app())) {
@@ -116,17 +117,20 @@ final class ServerCommand {
     return line;
   }
 
-  /** Named after this very build of the app: a cache of other classes breaks the start. */
+  /**
+   * Returns the path of the AOT cache. Its name is specific to this build, because a cache of
+   * different classes makes startup fail.
+   */
   private static Path aotCache() {
     try {
       long built = Files.getLastModifiedTime(app().resolve("quarkus-run.jar")).toMillis();
       return app().resolve("weir-" + Long.toString(built, Character.MAX_RADIX) + ".aot");
     } catch (IOException e) {
-      throw new UncheckedIOException("the app is not built", e);
+      throw new UncheckedIOException("the application is not built", e);
     }
   }
 
-  /** There while a training runs, and after one that was killed. */
+  /** Returns the marker file that exists during a training run and after a killed one. */
   private static Path unfinishedCache() {
     Path cache = aotCache();
     return cache.resolveSibling(cache.getFileName() + ".unfinished");

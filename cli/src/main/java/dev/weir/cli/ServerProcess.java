@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** The all-in-one process, as the command line starts, watches and stops it. */
+/** The standalone server process, which the CLI starts, monitors and stops. */
 final class ServerProcess {
   private static final int READY_SECONDS_MAX = 120;
   private static final int STOP_SECONDS_MAX = 30;
@@ -28,7 +28,7 @@ final class ServerProcess {
     this.port = port;
   }
 
-  /** Starts it. It is not ready yet. */
+  /** Starts the server without waiting for it to become ready. */
   static ServerProcess start(DataFolder folder, int httpPort, int flightPort, List<Path> apply) {
     try {
       Files.createDirectories(folder.logs());
@@ -50,15 +50,15 @@ final class ServerProcess {
   }
 
   /**
-   * Waits until every part is ready; fails with UNAVAILABLE and the end of the log when the process
-   * ends before.
+   * Waits until all components are ready. Fails with UNAVAILABLE and the tail of the log if the
+   * process exits or times out.
    */
   void awaitReady() throws InterruptedException {
     long started = System.nanoTime();
     while (ApiClient.probe(url() + "/health/ready") != 200) {
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - started);
       if (!process.isAlive()) {
-        throw notStarted("The server ended with exit code " + process.exitValue() + ".");
+        throw notStarted("The server exited with code " + process.exitValue() + ".");
       }
       if (seconds > READY_SECONDS_MAX) {
         throw notStarted("The server is not ready after " + seconds + " s.");
@@ -81,17 +81,17 @@ final class ServerProcess {
       end = "\n    (the log cannot be read: " + unreadable.getMessage() + ")";
     }
     return new WeirException(
-        ErrorCode.UNAVAILABLE, what + " The end of " + log + ":" + end, "Run ./weir doctor.");
+        ErrorCode.UNAVAILABLE, what + " Last lines of " + log + ":" + end, "Run ./weir doctor.");
   }
 
-  /** Stays until the server ends, and ends it on Ctrl-C. */
+  /** Waits for the server to exit, and stops it on Ctrl-C. */
   int awaitExit() throws InterruptedException {
     Thread stopper = new Thread(this::stop);
     Runtime.getRuntime().addShutdownHook(stopper);
     return process.waitFor();
   }
 
-  /** Asks it to end and waits. */
+  /** Requests a graceful shutdown and waits for it. */
   void stop() {
     process.destroy();
     try {
@@ -106,8 +106,8 @@ final class ServerProcess {
   }
 
   /**
-   * Makes the JVM's start-up cache for next time, at the lowest priority, when there is none yet.
-   * {@code WEIR_AOT=off} leaves it out.
+   * Creates the JVM's AOT cache for the next start, at the lowest priority, if it does not exist.
+   * {@code WEIR_AOT=off} disables this.
    */
   void trainInBackground() throws IOException {
     boolean wanted = !"off".equals(System.getenv("WEIR_AOT"));

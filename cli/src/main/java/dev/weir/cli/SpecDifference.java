@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between two specifications, a line for each field. Pure functions. */
+/** Formats the differences between two resource specs, one line per field. Stateless. */
 final class SpecDifference {
-  /** Further lines are counted. */
+  /** The maximum number of differences to print; the rest are only counted. */
   static final int LINES_MAX = 20;
 
   private static final int VALUE_MAX = 60;
 
-  /** Letters before the place where two texts begin to differ. */
+  /** The number of characters to show before the first difference between two strings. */
   private static final int CONTEXT = 16;
 
-  /** What names an item of a list. */
+  /** The fields that identify an item of a list. */
   private static final List<String> NAMES = List.of("name", "chart", "object");
 
   private SpecDifference() {}
 
-  /** The differences, {@code charts[late].title: "Late" → "Late flights"}. */
+  /** Returns lines such as {@code charts[late].title: "Late" → "Late flights"}. */
   static List<String> lines(JsonNode old, JsonNode now) {
     List<String> lines = new ArrayList<>();
     compare("", old, now, lines);
@@ -74,7 +74,7 @@ final class SpecDifference {
     return items;
   }
 
-  /** How many letters of two long texts can be left out, since they begin alike. */
+  /** Returns the number of leading characters to omit because two long values share them. */
   private static int sameStart(JsonNode old, JsonNode now) {
     String a = oneLine(old);
     String b = oneLine(now);
@@ -89,7 +89,7 @@ final class SpecDifference {
     return value.toString().replaceAll("(\\\\n|\\s)+", " ");
   }
 
-  /** On one line, and only as much as says what it is; nothing for a whole object. */
+  /** Formats a value on one line, truncated if necessary. Returns an empty string for an object. */
   private static String value(@Nullable JsonNode value, int from) {
     if (value == null || value.isObject()) {
       return "";

@@ -34,13 +34,13 @@ import picocli.CommandLine.Spec;
     name = "sql",
     description = {
       "Run statements and print their results.",
-      "Several are separated by semicolons. They run in order, up to the first that fails."
+      "Separate statements with semicolons. They run in order until one fails."
     },
     preprocessor = SqlCommand.CommentsFirst.class,
     footer = {
       "",
-      "Several results follow one another:",
-      "  table, csv   with an empty line between them, each with its own header",
+      "Multiple results are printed in sequence:",
+      "  table, csv   separated by an empty line, each with its own header",
       "  json         without a separator: every row is an object on a line of its own",
       "  arrow        as one IPC stream each",
       "",
@@ -59,7 +59,7 @@ final class SqlCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "STATEMENT",
-      description = "The statements; - reads them from standard input.")
+      description = "SQL statements, or - to read them from standard input.")
   @Nullable String statement;
 
   @Option(
@@ -71,13 +71,13 @@ final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--format",
       defaultValue = "table",
-      description = "How rows are printed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   ResultFormat format;
 
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
-      description = "Where unqualified table names are looked up (default: default).")
+      description = "Namespace for unqualified table names (default: default).")
   @Nullable String namespace;
 
   @Option(
@@ -90,21 +90,19 @@ final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "Stop each statement after so many seconds.")
+      description = "Timeout for each statement, in seconds.")
   long timeoutSeconds;
 
   @Option(
       names = "--async",
       description =
-          "Leave the statements to the workers and do not wait: prints the ids of their jobs.")
+          "Submit the statements as background jobs and print the job IDs without " + "waiting.")
   boolean async;
 
   @Option(
       names = "--export",
       paramLabel = "FILE",
-      description =
-          "Write all rows of one query to FILE.csv, FILE.xlsx or FILE.parquet, however many they"
-              + " are.")
+      description = "Export the full result of one query to FILE.csv, FILE.xlsx or FILE.parquet.")
   @Nullable Path export;
 
   @Override
@@ -116,13 +114,14 @@ final class SqlCommand implements Callable<Integer> {
       if (statements.isEmpty()) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
-            "There is no statement.",
+            "No SQL statement was given.",
             "For example: ./weir sql \"SHOW TABLES\"");
       }
       if (export != null) {
         if (async || statements.size() > 1) {
           throw new ParameterException(
-              spec.commandLine(), "--export takes one query, and waits for its file.");
+              spec.commandLine(),
+              "--export requires exactly one query and cannot be combined with --async.");
         }
         new ResultExport(client, export).run(statements.getFirst().sql(), namespace, cluster);
       } else if (async) {
@@ -189,11 +188,12 @@ final class SqlCommand implements Callable<Integer> {
     }
     System.err.println(
         Suggestions.adapt(
-            "./weir jobs ls tells how they go, ./weir jobs result ID prints the rows of one.",
+            "Check the jobs with ./weir jobs ls, and print a job's rows with ./weir "
+                + "jobs result ID.",
             spec.commandLine()));
   }
 
-  /** The failure of a statement with its place in the script. */
+  /** Translates a statement's failure so that its position refers to the whole script. */
   private WeirException inScript(
       WeirException failure, String script, List<Statement> statements, int failed) {
     Statement statement = statements.get(failed);
@@ -217,10 +217,11 @@ final class SqlCommand implements Callable<Integer> {
                 start.line(),
                 file == null || isStandardInput(file) ? "" : " of " + file,
                 failed + 1 == statements.size()
-                    ? "Those before it are done."
+                    ? "The earlier statements completed."
                     : failed == 0
-                        ? "Those after it were not run."
-                        : "Those before it are done, those after it were not run.");
+                        ? "The later statements were not run."
+                        : "The earlier statements completed; the later statements were "
+                            + "not run.");
     return new WeirException(
         failure.code(),
         failure.getMessage(),
@@ -232,7 +233,7 @@ final class SqlCommand implements Callable<Integer> {
   private String readScript() throws IOException {
     if (file != null && statement != null) {
       throw new ParameterException(
-          spec.commandLine(), "Give the statements as an argument or with -f, not both.");
+          spec.commandLine(), "Pass the statements as an argument or with -f, not both.");
     }
     if (file != null && !isStandardInput(file)) {
       return readFile(file);
@@ -250,7 +251,7 @@ final class SqlCommand implements Callable<Integer> {
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "There is no readable file " + file + ".",
+          "File " + file + " does not exist or is not readable.",
           "Check the path after -f.");
     }
     try {
@@ -258,7 +259,7 @@ final class SqlCommand implements Callable<Integer> {
     } catch (CharacterCodingException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The file " + file + " is not text in UTF-8.",
+          "The file " + file + " is not valid UTF-8.",
           "Convert it, for example with iconv -f latin1 -t utf-8.",
           e);
     }
@@ -288,12 +289,13 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   /**
-   * Lets a statement begin with a comment, which looks like an option. Only the first line is one,
-   * so whatever has a second line is no option; a space before it changes no line and no error.
+   * Allows a statement to begin with a {@code --} comment, which would otherwise be parsed as an
+   * option. An argument that has a second line, or whitespace after the dashes, cannot be an
+   * option. It is prefixed with a space, which does not change line numbers or errors.
    */
   static final class CommentsFirst implements IParameterPreprocessor {
     @Override
-    @SuppressWarnings("JdkObsolete") // the type that the library has
+    @SuppressWarnings("JdkObsolete") // picocli's interface requires Stack
     public boolean preprocess(
         Stack<String> args, CommandSpec command, ArgSpec argument, Map<String, Object> info) {
       args.replaceAll(arg -> arg.matches("(?s)--(.*\n.*|\\s.*|)") ? " " + arg : arg);

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** {@code weir status}. */
 @Command(
     name = "status",
-    description = "Say what runs on the data folder, and whether each of its parts is ready.")
+    description = "Show whether Weir is running and whether each of its components is ready.")
 final class StatusCommand implements Callable<Integer> {
   @Mixin Target target;
   @Spec CommandSpec spec;
@@ -33,13 +33,13 @@ final class StatusCommand implements Callable<Integer> {
     return parts.path("ready").asBoolean() ? 0 : 1;
   }
 
-  /** Prints how the process of the data folder is reached, and whether there is one. */
+  /** Prints the endpoints of the server on the data directory. Returns false if none is running. */
   private boolean printProcess() {
     Optional<ProcessRecord> running = ProcessRecord.read(target.folder());
     if (running.isEmpty()) {
       System.out.println(
           Suggestions.adapt(
-              "Nothing runs on " + target.folder().root() + ". Start it with ./weir up.",
+              "Weir is not running on " + target.folder().root() + ". Start it with ./weir up.",
               spec.commandLine()));
       return false;
     }

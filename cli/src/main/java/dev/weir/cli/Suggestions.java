@@ -7,9 +7,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Commands that a text tells the user to type. Every text of the project writes them as {@code
- * ./weir up}; what is printed has the launcher's name as this user typed it, and the options that
- * lead to the same Weir as the command that prints it.
+ * Adapts commands suggested in messages so that they can be run as printed. Messages always write
+ * them as {@code ./weir up}; this class substitutes the launcher name that the user typed and adds
+ * the options that select the same server as the current command.
  */
 final class Suggestions {
   private static final Pattern COMMAND = Pattern.compile("\\./weir(?<words>(?: [a-z]+)*)");
@@ -18,7 +18,7 @@ final class Suggestions {
 
   private Suggestions() {}
 
-  /** The text with commands that work after {@code command}, which has run or is running. */
+  /** Returns the text with its suggested commands adapted to the invocation {@code command}. */
   static String adapt(String text, CommandLine command) {
     return COMMAND
         .matcher(text)

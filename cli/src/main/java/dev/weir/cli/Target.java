@@ -6,27 +6,34 @@ import dev.weir.datadir.ProcessRecord;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which Weir a command talks to: the process on a data folder, or any other by its address. */
+/**
+ * The options that select the server for a command: the local server on a data directory, or a
+ * remote server by URL.
+ */
 final class Target extends Place {
   @Option(
       names = "--url",
       paramLabel = "URL",
-      description = "Talk to the Weir at this address instead; the token is read from WEIR_TOKEN.")
+      description =
+          "Connect to the Weir server at this URL instead. The token is read from WEIR_TOKEN.")
   @Nullable String url;
 
-  /** A client for it. Fails with UNAVAILABLE when nothing runs there. */
+  /**
+   * Returns a client for the selected server. Fails with UNAVAILABLE if no server runs on the data
+   * directory.
+   */
   ApiClient client() {
     String tunnel = KubectlPlugin.url();
     if (tunnel != null) {
       return new ApiClient(
-          tunnel, environmentToken(), "See whether the Warehouse is ready: ./weir status");
+          tunnel, environmentToken(), "Check whether the Warehouse is ready: ./weir status");
     }
     if (url != null) {
       if (!url.matches("https?://[^/\\s]+\\S*")) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
-            "'" + url + "' is not the address of a Weir.",
-            "Write it like --url http://127.0.0.1:7400");
+            "'" + url + "' is not a valid server URL.",
+            "Use an HTTP or HTTPS URL, for example: --url http://127.0.0.1:7400");
       }
       return new ApiClient(
           url.replaceAll("/+$", ""), environmentToken(), "Check the address after --url.");
@@ -39,8 +46,8 @@ final class Target extends Place {
     if (token == null || token.isBlank()) {
       throw new WeirException(
           ErrorCode.UNAUTHENTICATED,
-          "--url needs a token.",
-          "Set the variable WEIR_TOKEN to a token of the Weir at that address.");
+          "--url requires a token.",
+          "Set WEIR_TOKEN to a token for the server at that URL.");
     }
     return token.strip();
   }
@@ -51,8 +58,8 @@ final class Target extends Place {
             () ->
                 new WeirException(
                     ErrorCode.UNAVAILABLE,
-                    "No Weir runs on the data folder " + folder().root() + ".",
-                    "Start it with ./weir up, or name the right folder with --data."));
+                    "Weir is not running on the data directory " + folder().root() + ".",
+                    "Start it with ./weir up, or specify another directory with --data."));
   }
 
   String token() {
@@ -62,7 +69,7 @@ final class Target extends Place {
             () ->
                 new WeirException(
                     ErrorCode.UNAUTHENTICATED,
-                    "The data folder " + folder().root() + " has no admin token yet.",
-                    "The first ./weir up makes one."));
+                    "The data directory " + folder().root() + " has no admin token yet.",
+                    "Run ./weir up once to create the token."));
   }
 }

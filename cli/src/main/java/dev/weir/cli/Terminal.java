@@ -6,7 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** What a person reads on the terminal: failures, and one line of progress that is written over. */
+/** Prints errors, warnings and a self-overwriting progress line to standard error. */
 final class Terminal {
   private static final boolean INTERACTIVE =
       System.console() != null && System.console().isTerminal();
@@ -18,10 +18,10 @@ final class Terminal {
   }
 
   /**
-   * Prints code, message and hint, and under the statement's line a caret where the failure has a
-   * place.
+   * Prints the error code, message and hint. If the error has a position, also prints that line of
+   * the statement with a caret.
    *
-   * @param command that failed
+   * @param command the command that failed
    */
   static void printFailure(WeirException failure, @Nullable String statement, CommandLine command) {
     System.err.println(
@@ -47,7 +47,7 @@ final class Terminal {
     status.path("warnings").forEach(warning -> System.err.println("Warning: " + warning.asText()));
   }
 
-  /** Replaces the progress line; does nothing when nobody watches. */
+  /** Replaces the progress line. Does nothing if there is no interactive terminal. */
   static void progress(String text) {
     if (INTERACTIVE) {
       System.err.print("\r\u001b[2K" + text);

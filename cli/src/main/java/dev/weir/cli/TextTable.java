@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 
 /**
- * Rows as aligned text: numbers to the right. Long values are cut where a person looks at many of
- * them: on a terminal, when there are several columns and rows.
+ * Renders rows as aligned text with right-aligned numbers. Long values are truncated only on a
+ * terminal, and only if the result has several columns and rows.
  */
 final class TextTable {
   private static final int TERMINAL_WIDTH_MAX = 60;
@@ -13,15 +13,17 @@ final class TextTable {
   private TextTable() {}
 
   /**
-   * @param columns array of objects with {@code name} and {@code type}
-   * @param rows array of arrays
-   * @return lines, each with its line end; a header only when there are columns
+   * Renders a table.
+   *
+   * @param columns an array of objects with {@code name} and {@code type}
+   * @param rows an array of arrays
+   * @return newline-terminated lines; the header is present only if there are columns
    */
   static String render(JsonNode columns, JsonNode rows) {
     return render(columns, rows, Terminal.isInteractive() ? TERMINAL_WIDTH_MAX : Integer.MAX_VALUE);
   }
 
-  /** The same with values of at most {@code widthMax} characters. */
+  /** Renders a table with values truncated to {@code widthMax} characters. */
   static String render(JsonNode columns, JsonNode rows, int widthMax) {
     int count = columns.size();
     int widthKept = count == 1 || rows.size() == 1 ? Integer.MAX_VALUE : widthMax;
@@ -33,7 +35,8 @@ final class TextTable {
       numeric[c] = isNumeric(columns.get(c).path("type").asText());
       for (int r = 0; r < rows.size(); r++) {
         String text = text(rows.get(r).get(c));
-        // Nothing is beside or below it: a statement of SHOW CREATE is printed as it was written.
+        // The last cell of a single row can keep its line breaks, so SHOW CREATE output is printed
+        // as written.
         boolean keepsLines = rows.size() == 1 && c == count - 1;
         cells[r + 1][c] =
             keepsLines ? text : cut(text.replace("\n", "⏎").replace("\t", " "), widthKept);
@@ -80,12 +83,15 @@ final class TextTable {
     return text.length() <= width ? text : text.substring(0, width - 1) + "…";
   }
 
-  /** Columns on a terminal of the widest line. */
+  /** Returns the terminal width of the widest line. */
   private static int width(String text) {
     return text.lines().mapToInt(TextTable::lineWidth).max().orElse(0);
   }
 
-  /** Near enough: code points, wide ones of East Asia twice. */
+  /**
+   * Approximates the terminal width by counting code points, with wide East Asian characters
+   * counted twice.
+   */
   private static int lineWidth(String line) {
     return line.codePoints()
         .map(

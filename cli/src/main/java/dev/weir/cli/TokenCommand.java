@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "token",
     description = {
       "Print the administrator's token, for PyIceberg, JDBC, ADBC and curl.",
-      "With --user, make a token for a user and print it, for the only time."
+      "With --user, create a token for that user. It is printed only once."
     },
     footer = {
       "",
@@ -31,14 +31,14 @@ final class TokenCommand implements Callable<Integer> {
   @Mixin Target target;
   @Spec CommandSpec spec;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "Make a token for this user.")
+  @Option(names = "--user", paramLabel = "NAME", description = "Create a token for this user.")
   @Nullable String user;
 
   @Option(
       names = "--expires",
       paramLabel = "TIME",
       converter = Lifetime.class,
-      description = "When it stops working: a number with s, m, h, d or w (default: 30d).")
+      description = "Token lifetime: a number followed by s, m, h, d or w (default: 30d).")
   @Nullable Duration expires;
 
   @Override
@@ -47,8 +47,7 @@ final class TokenCommand implements Callable<Integer> {
       if (expires != null) {
         throw new ParameterException(
             spec.commandLine(),
-            "--expires is for the token of a user: name it with --user. The administrator's token"
-                + " does not expire.");
+            "--expires requires --user. The administrator's token does not expire.");
       }
       System.out.println(target.token());
       return 0;
@@ -58,9 +57,9 @@ final class TokenCommand implements Callable<Integer> {
       body.put("lifetimeSeconds", expires.toSeconds());
     }
     JsonNode made = target.client().post("/api/v1/tokens", body);
-    // Not where a script reads the token.
+    // Use standard error, so that standard output contains only the token.
     System.err.printf(
-        "Token %s of %s, until %s. It is not shown again.%n",
+        "Created token %s for %s, valid until %s. It will not be shown again.%n",
         made.path("id").asText(),
         made.path("user").asText(),
         Instant.ofEpochMilli(made.path("expiresEpochMillis").asLong()));

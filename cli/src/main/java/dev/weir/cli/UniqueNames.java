@@ -6,11 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Names for the columns of a result where no two may be the same. Stateless. */
+/** Makes the column names of a result unique. Stateless. */
 final class UniqueNames {
   private UniqueNames() {}
 
-  /** {@code id, id, name} become {@code id, id_1, name}, as in a subquery of DuckDB. */
+  /** Renames {@code id, id, name} to {@code id, id_1, name}, as DuckDB does in a subquery. */
   static List<String> of(JsonNode columns) {
     List<String> names = new ArrayList<>();
     columns.forEach(column -> names.add(column.path("name").asText()));

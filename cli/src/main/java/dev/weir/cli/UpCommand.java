@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** {@code weir up}. */
 @Command(
     name = "up",
-    description = "Start Weir on the data folder, apply resources, and print a sign-in link.",
+    description = "Start Weir on the data directory, apply resources, and print a sign-in link.",
     footer = {
       "",
       "  ./weir up -f examples/flights       stays in the foreground; Ctrl-C stops it",
@@ -36,17 +36,20 @@ final class UpCommand implements Callable<Integer> {
       paramLabel = "PATH",
       converter = YamlFiles.Converter.class,
       description =
-          "Apply this YAML file or folder, and again whenever it changes. Can be given several"
-              + " times.")
+          "Apply this YAML file or directory, and reapply it whenever it changes. Can "
+              + "be repeated.")
   List<Path> paths = List.of();
 
   @Option(
       names = "--port",
       defaultValue = "${WEIR_PORT:-" + DEFAULT_PORT + "}",
-      description = "HTTP port; Flight SQL listens 10 higher (default: ${DEFAULT-VALUE}).")
+      description = "HTTP port; Flight SQL listens on this port + 10 (default: ${DEFAULT-VALUE}).")
   int port;
 
-  @Option(names = "--detach", description = "Return once it is ready; stop it with ./weir down.")
+  @Option(
+      names = "--detach",
+      description =
+          "Run in the background and return once Weir is ready. Stop it with ./weir down.")
   boolean detach;
 
   @Override
@@ -96,7 +99,8 @@ final class UpCommand implements Callable<Integer> {
   }
 
   /**
-   * A file that is refused is said and does not stop the rest: it can be mended while Weir runs.
+   * Applies the files and waits for reconciliation. A rejected file is reported but does not stop
+   * the others, because it can be fixed while Weir runs.
    */
   private boolean applyAndWait(ApiClient client) throws IOException, InterruptedException {
     boolean accepted = true;

@@ -10,10 +10,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** The {@code weir} command. Exit codes: 0 done, 1 the command failed, 2 it was not understood. */
+/** The {@code weir} command. Exit codes: 0 success, 1 failure, 2 usage error. */
 @Command(
     name = "weir",
-    description = {"An analytics stack from custom resources, on a laptop or in Kubernetes.", ""},
+    description = {
+      "An analytics stack defined by custom resources, in standalone mode or on Kubernetes.",
+      ""
+    },
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       UpCommand.class,
@@ -42,10 +45,10 @@ import picocli.CommandLine.ParameterException;
       "  ./weir up -f examples/flights     a warehouse with three million flights and a dashboard",
       "  ./weir sql \"SELECT origin, count(*) FROM flights GROUP BY 1 ORDER BY 2 DESC LIMIT 5\"",
       "",
-      "In a clone also: test (everything), bench (figures against peers), cluster (a Kubernetes on"
-          + " this machine),",
-      "images (for a cluster), package (an archive for machines without a JDK); --help after each"
-          + " tells more.",
+      "In a source checkout also: test (all tests), bench (benchmarks), cluster (a "
+          + "local Kubernetes cluster),",
+      "images (container images), package (an archive for machines without a JDK). Each"
+          + " accepts --help.",
       "Completion for bash and zsh: source <(./weir generate-completion)"
     })
 public final class WeirCli {
@@ -53,12 +56,12 @@ public final class WeirCli {
 
   private WeirCli() {}
 
-  /** Runs one command and ends the JVM with its exit code. */
+  /** Runs a command and exits the JVM with its exit code. */
   public static void main(String[] args) {
     System.exit(execute(args));
   }
 
-  /** Runs one command; standard output and error are the process's. */
+  /** Runs a command, using the process's standard output and error, and returns its exit code. */
   public static int execute(String... args) {
     CommandLine line = line();
     if (args.length == 0) {
@@ -68,7 +71,7 @@ public final class WeirCli {
     return line.execute(args);
   }
 
-  /** All commands, none of which has run. */
+  /** Creates a fresh command line with all subcommands. */
   static CommandLine line() {
     CommandLine line = new CommandLine(new WeirCli());
     line.setExecutionExceptionHandler((failure, command, result) -> report(failure, command));
@@ -81,14 +84,14 @@ public final class WeirCli {
         .addOption(
             OptionSpec.builder("-V", "--version")
                 .versionHelp(true)
-                .description("Tell which version this is.")
+                .description("Print the version and exit.")
                 .build());
     return line;
   }
 
   /**
-   * {@code --help} after every command, also one of a command: {@code help} knows only the first.
-   * Its examples can be typed as they are printed.
+   * Adds {@code --help} to every command, including nested subcommands, which the {@code help}
+   * command does not support. Also adapts the examples so that they can be run as printed.
    */
   private static void offerHelp(CommandLine line) {
     CommandSpec command = line.getCommandSpec();
@@ -103,7 +106,7 @@ public final class WeirCli {
       command.addOption(
           OptionSpec.builder("-h", "--help")
               .usageHelp(true)
-              .description("Tell how this is used.")
+              .description("Show this help and exit.")
               .build());
     }
     line.getSubcommands().values().stream()

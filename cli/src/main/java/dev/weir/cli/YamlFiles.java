@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 
-/** The files that {@code -f PATH} names. */
+/** Resolves {@code -f PATH} to resource files. */
 final class YamlFiles {
   private YamlFiles() {}
 
-  /** Reads a path, and finds the project's examples from whichever folder the user stands in. */
+  /**
+   * Converts a path, falling back to the bundled examples so that they are found from any working
+   * directory.
+   */
   static final class Converter implements ITypeConverter<Path> {
     @Override
     public Path convert(String typed) {
@@ -24,7 +27,9 @@ final class YamlFiles {
     }
   }
 
-  /** The file itself, or every YAML and JSON file directly in the folder, sorted by name. */
+  /**
+   * Returns the file itself, or all YAML and JSON files directly in the directory, sorted by name.
+   */
   static List<Path> under(Path path) {
     try {
       if (Files.isRegularFile(path)) {
@@ -39,12 +44,13 @@ final class YamlFiles {
         }
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
-            "The folder " + path + " holds no .yaml, .yml or .json file.",
-            "Name a file, or the folder that holds them (subfolders are not searched).");
+            "The directory " + path + " contains no .yaml, .yml or .json file.",
+            "Specify a file or the directory that contains it. Subdirectories are not "
+                + "searched.");
       }
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "There is no file or folder " + path + ".",
+          "No such file or directory: " + path + ".",
           "Check the path after -f.");
     } catch (IOException e) {
       throw new WeirException(

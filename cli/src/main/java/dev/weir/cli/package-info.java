@@ -1,4 +1,4 @@
-/** The weir command. */
+/** The {@code weir} command-line interface. */
 @NullMarked
 package dev.weir.cli;
 

@@ -13,10 +13,13 @@ final class EngineSettings {
   /** Leaves the machine usable for other work. */
   private static final int STANDALONE_MEMORY_PERCENT = 25;
 
-  /** The heap takes another 35 %. */
+  /** The share of a compute pod's memory for the SQL engine. The heap takes another 35%. */
   private static final int COMPUTE_MEMORY_PERCENT = 45;
 
-  /** A gateway only writes, and holds the batches that it streams. */
+  /**
+   * The share of a gateway pod's memory for the SQL engine. It is lower because a gateway only
+   * executes writes and buffers the batches that it streams.
+   */
   private static final int GATEWAY_MEMORY_PERCENT = 20;
 
   private static final long POD_CACHE_BYTES = 10L << 30;
@@ -61,7 +64,10 @@ final class EngineSettings {
     return caches.withHotBytesMax(Math.max(0, config.hot().bytes().orElse(caches.hotBytesMax())));
   }
 
-  /** A share of the container's limit, or of the machine if there is none. */
+  /**
+   * Returns the role's share of the container's memory limit, or of the machine's memory if there
+   * is no limit.
+   */
   private static long defaultMemory(Role role) {
     long total =
         ((com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())

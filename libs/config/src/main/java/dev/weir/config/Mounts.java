@@ -18,18 +18,21 @@ public final class Mounts {
     this.root = root;
   }
 
-  /** The location of a mounted folder. */
+  /** Returns the location of a mounted directory. */
   public Path folder(String path) {
     return root.resolve(path.substring(1));
   }
 
-  /** The location of a file; null if it does not exist. */
+  /** Returns the location of a mounted file, or null if it does not exist. */
   @Nullable Path find(String folder, String name) {
     Path file = folder(folder).resolve(name);
     return Files.exists(file) ? file : null;
   }
 
-  /** The content of a file without surrounding white space; empty if it does not exist. */
+  /**
+   * Returns the content of a mounted file without surrounding whitespace, or an empty string if it
+   * does not exist.
+   */
   public String read(String folder, String name) {
     Path file = find(folder, name);
     try {

@@ -6,22 +6,28 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Which parts a process starts, and which of its HTTP doors it serves. */
+/**
+ * The role of a server process, which determines the components that it starts and the HTTP
+ * endpoints that it serves.
+ */
 public enum Role {
-  /** The laptop: everything in one process. */
+  /** Standalone mode: all components in one process. */
   ALL(List.of("/")),
   /** A member of the meta group. */
   META(List.of("/iceberg/v1/")),
-  /** The door for SQL: Flight SQL, and gRPC for the other parts. */
+  /** The SQL entry point: Flight SQL for clients and gRPC for the other components. */
   GATEWAY(List.of()),
   /** A node of a ComputeCluster. */
   COMPUTE(List.of()),
-  /** REST, live sockets and the app. */
+  /** The REST API, WebSockets and the web UI. */
   WEB(List.of("/")),
   /** Background jobs and the scheduler. */
   WORKER(List.of());
 
-  /** What a cluster has another way for. */
+  /**
+   * Endpoints that exist only in standalone mode. A cluster has other mechanisms for resources and
+   * backups.
+   */
   private static final List<String> OF_LAPTOP = List.of("/api/v1/resources", "/api/v1/backup");
 
   private static final String ICEBERG = "/iceberg/";
@@ -34,9 +40,9 @@ public enum Role {
   }
 
   /**
-   * The role of that name, in any case.
+   * Parses a role name, ignoring case.
    *
-   * @throws WeirException INVALID_CONFIGURATION
+   * @throws WeirException INVALID_CONFIGURATION if the name is unknown
    */
   public static Role of(String name) {
     for (Role role : values()) {
@@ -46,13 +52,13 @@ public enum Role {
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        "WEIR_ROLE is '" + name + "'",
-        "It can be one of "
+        "WEIR_ROLE has an invalid value: '" + name + "'",
+        "Set it to one of "
             + Arrays.stream(values()).map(role -> role.name().toLowerCase(Locale.ROOT)).toList()
             + ".");
   }
 
-  /** Whether a path leads to a door of this role. Probes and metrics are doors of all. */
+  /** Returns whether this role serves the HTTP path. All roles serve probes and metrics. */
   public boolean serves(String path) {
     if (PROBES.stream().anyMatch(probe -> isBelow(probe, path))) {
       return true;
@@ -64,22 +70,22 @@ public enum Role {
     return doors.stream().anyMatch(path::startsWith);
   }
 
-  /** Whether the web component is in this process. */
+  /** Returns whether the process runs the web component. */
   public boolean hasWeb() {
     return this == ALL || this == WEB;
   }
 
-  /** Whether this process submits or runs jobs, and so cannot work without the metadata DB. */
+  /** Returns whether the process submits or runs jobs, and therefore requires the metadata DB. */
   public boolean hasJobs() {
     return hasWeb() || this == WORKER;
   }
 
-  /** Whether a member of meta is in this process, and so its embedded database. */
+  /** Returns whether the process runs a meta group member with its embedded database. */
   public boolean hasMeta() {
     return this == ALL || this == META;
   }
 
-  /** Whether the SQL engine is in this process. */
+  /** Returns whether the process runs the SQL engine. */
   public boolean hasSql() {
     return this == ALL || this == GATEWAY || this == COMPUTE;
   }

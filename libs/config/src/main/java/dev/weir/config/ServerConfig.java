@@ -22,14 +22,14 @@ import java.util.OptionalLong;
  */
 @ConfigMapping(prefix = "weir")
 public interface ServerConfig {
-  /** The components that the process starts. */
+  /** The role, which selects the components that the process starts. */
   @WithDefault("all")
   String role();
 
-  /** The data folder. */
+  /** The data directory. */
   Optional<Path> data();
 
-  /** The folder below which a pod's Secrets and ConfigMaps are mounted. */
+  /** The directory under which a pod's Secrets and ConfigMaps are mounted. */
   @WithDefault("/")
   Path root();
 
@@ -39,40 +39,52 @@ public interface ServerConfig {
   /** The address of the pod. */
   Optional<String> address();
 
-  /** {@code required} for TLS between components. */
+  /** Set to {@code required} to enable TLS between components. */
   Optional<String> tls();
 
   /** The ComputeCluster of a compute node. */
   Optional<String> cluster();
 
-  /** The ComputeCluster of statements that name none. */
+  /** The ComputeCluster that runs statements that do not specify one. */
   @WithDefault("default")
   String defaultCluster();
 
-  /** The longest duration of a statement, such as {@code 1h30m}. */
+  /** The maximum duration of a statement, such as {@code 1h30m}. */
   Optional<String> statementTimeout();
 
   /** The URL of the web app as browsers reach it. */
   Optional<String> publicUrl();
 
-  /** Files and folders of resources to apply and watch, separated as in a class path. */
+  /** The resource files and directories to apply and watch, separated like a class path. */
   Optional<String> apply();
 
-  /** Whether the process was started only to create the JVM's start-up cache. */
+  /** Whether the process is a training run that only creates the JVM's AOT cache. */
   @WithDefault("false")
   boolean training();
 
-  /** A bucket for training the pod roles too, as {@code http://USER:SECRET@HOST:PORT/NAME}. */
+  /**
+   * The bucket that a training run uses to also exercise the pod roles, as {@code
+   * http://USER:SECRET@HOST:PORT/NAME}.
+   */
   Optional<URI> trainingBucket();
 
-  /** A folder with a certificate for 127.0.0.1, for training TLS between components. */
+  /**
+   * A directory with a certificate for 127.0.0.1, which a training run uses to exercise TLS between
+   * components.
+   */
   Optional<Path> trainingTls();
 
-  /** Concurrent background jobs; 0: none. Few, to leave room for interactive queries. */
+  /**
+   * The maximum number of concurrent background jobs; 0 disables the worker. Low by default, to
+   * leave capacity for interactive queries.
+   */
   @WithDefault("2")
   int jobsMax();
 
-  /** The secrets that resources name; {@code secrets} in the data folder when absent. */
+  /**
+   * The directory of the secrets that resources reference. Defaults to {@code secrets} in the data
+   * directory.
+   */
   Optional<Path> secrets();
 
   Meta meta();
@@ -119,20 +131,20 @@ public interface ServerConfig {
 
   /** The addresses of the gateways, as {@code host:port}. */
   interface Gateway {
-    /** Resolves to the ready gateways. */
+    /** An address that resolves to the ready gateways. */
     Optional<String> target();
 
-    /** Resolves to all gateways, including those that are stopping. */
+    /** An address that resolves to all gateways, including those that are stopping. */
     Optional<String> allTarget();
   }
 
-  /** The compute nodes. */
+  /** The settings for connecting to compute nodes. */
   interface Compute {
-    /** The name in their certificates. */
+    /** The host name in the certificates of compute nodes. */
     Optional<String> name();
   }
 
-  /** The bucket of the tables. */
+  /** The bucket that stores table data. */
   interface Storage {
     Optional<String> endpoint();
 
@@ -142,13 +154,16 @@ public interface ServerConfig {
 
     Optional<String> prefix();
 
-    /** A string, because the standard converter reads every misspelling as false. */
+    /**
+     * Whether to use path-style requests. Declared as a string because the standard boolean
+     * converter reads any misspelling as false.
+     */
     Optional<String> pathStyle();
   }
 
   /** The SQL engine. */
   interface Sql {
-    /** In bytes; a share of the machine or pod when absent. */
+    /** The memory limit in bytes. Defaults to a share of the machine's or pod's memory. */
     OptionalLong memory();
   }
 
@@ -161,11 +176,11 @@ public interface ServerConfig {
 
   /** The hot tier. */
   interface Hot {
-    /** 0 disables it. */
+    /** The capacity of the hot tier in bytes; 0 disables it. */
     OptionalLong bytes();
   }
 
-  /** Admission. */
+  /** The admission limits for queries. */
   interface Queries {
     OptionalInt runningMax();
 
@@ -180,7 +195,9 @@ public interface ServerConfig {
 
   /** An optional service that several warehouses can share. */
   interface Service {
-    /** A string, so that no conversion error repeats its password. */
+    /**
+     * The service URL. Declared as a string so that a conversion error cannot leak its password.
+     */
     Optional<String> url();
 
     /** The prefix of this warehouse's keys or indexes. */
@@ -189,7 +206,7 @@ public interface ServerConfig {
 
   /** The Flight SQL endpoint. */
   interface Flight {
-    /** 0: any free port. */
+    /** The port to listen on; 0 selects any free port. */
     @WithDefault("7410")
     int port();
   }
@@ -205,21 +222,21 @@ public interface ServerConfig {
 
   /** Outgoing webhooks. */
   interface Webhook {
-    /** Hosts, addresses and networks that they may reach although they are not public. */
+    /** The non-public hosts, addresses and networks that webhooks are allowed to reach. */
     Optional<List<String>> allow();
   }
 
   /** WebSockets of the web app. */
   interface Live {
-    /** Open at once, of all users. */
+    /** The maximum number of open sockets across all users. */
     @WithDefault("1000")
     int socketsMax();
 
-    /** Open at once, of one user. */
+    /** The maximum number of open sockets per user. */
     @WithDefault("20")
     int socketsOfUserMax();
 
-    /** Messages of one socket that may wait for their responses. */
+    /** The maximum number of messages per socket that may be awaiting a response. */
     @WithDefault("64")
     int messagesWaitingMax();
 

@@ -49,14 +49,14 @@ public final class ServerSettings {
     this.mounts = new Mounts(config.root());
   }
 
-  /** The settings in the system properties and the environment of this process. */
+  /** Loads the settings from this process's system properties and environment. */
   public static ServerSettings ofProcess() {
     return load(
         List.of(
             new SysPropConfigSource(), new EnvConfigSource(System.getenv(), ENVIRONMENT_ORDINAL)));
   }
 
-  /** The settings in these environment variables. */
+  /** Loads the settings from the given environment variables. */
   public static ServerSettings of(Map<String, String> variables) {
     return load(List.of(new EnvConfigSource(variables, ENVIRONMENT_ORDINAL)));
   }
@@ -87,7 +87,10 @@ public final class ServerSettings {
     return settings;
   }
 
-  /** The library names the property; users have set the variable. */
+  /**
+   * Rewrites a SmallRye Config error to name the environment variable that the user set instead of
+   * the property.
+   */
   private static String describe(String problem) {
     Matcher property = PROPERTY.matcher(problem);
     return property.find()
@@ -116,7 +119,7 @@ public final class ServerSettings {
     return mounts;
   }
 
-  /** The data folder. */
+  /** Returns the absolute path of the data directory. */
   public Path data() {
     return config
         .data()
@@ -124,38 +127,38 @@ public final class ServerSettings {
         .toAbsolutePath();
   }
 
-  /** The folder of the secrets that resources name. */
+  /** Returns the directory of the secrets that resources reference. */
   public Path secrets() {
     return config.secrets().orElseGet(() -> data().resolve("secrets")).toAbsolutePath();
   }
 
-  /** The URL of the web app as browsers reach it. */
+  /** Returns the URL of the web app as browsers reach it. */
   public String publicUrl(int httpPort) {
     return config.publicUrl().orElse("http://127.0.0.1:" + httpPort);
   }
 
-  /** The token of the first administrator, in a pod. */
+  /** Returns the initial administrator's token from the pod's mounted Secret. */
   public String adminToken() {
     return mounts.read(PodEnvironment.ADMIN_FOLDER, TOKEN_FILE);
   }
 
-  /** The secret with which the components of a warehouse authenticate to one another. */
+  /** Returns the secret with which the components of a warehouse authenticate to one another. */
   public String componentSecret() {
     return mounts.read(PodEnvironment.PARTS_FOLDER, TOKEN_FILE);
   }
 
-  /** The folder with this component's certificate; null without TLS. */
+  /** Returns the directory with this component's certificate, or null if TLS is disabled. */
   public @Nullable Path tlsFolder() {
     return config.tls().isPresent() ? mounts.folder(PodEnvironment.TLS_FOLDER) : null;
   }
 
-  /** TLS between components; null: plaintext. */
+  /** Returns the TLS configuration between components, or null for plaintext. */
   public @Nullable PartTls tls() {
     Path folder = tlsFolder();
     return folder == null ? null : new PartTls(TlsFolder.open(folder));
   }
 
-  /** This member of the meta group, with the given id. */
+  /** Returns this process's address in the meta group, under the given member ID. */
   public MetaConfig.Peer member(String id) {
     String address = config.meta().member().orElseThrow();
     int colon = address.lastIndexOf(':');
@@ -163,7 +166,10 @@ public final class ServerSettings {
         id, address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
   }
 
-  /** The bucket of the tables; empty in standalone mode if they are in the data folder. */
+  /**
+   * Returns the bucket that stores table data. Empty in standalone mode if tables are stored in the
+   * data directory.
+   */
   public Optional<StorageConfig.S3> bucket() {
     ServerConfig.Storage storage = config.storage();
     String credentials =
@@ -181,7 +187,7 @@ public final class ServerSettings {
                     credentials));
   }
 
-  /** The metadata DB of a pod; empty if none is configured. */
+  /** Returns the configuration of a pod's metadata DB, or empty if none is configured. */
   public Optional<DatabaseConfig> database() {
     return config
         .database()
@@ -196,7 +202,10 @@ public final class ServerSettings {
                     role.hasJobs() ? DatabaseConfig.CONNECTIONS_MAX_DEFAULT : LOG_CONNECTIONS_MAX));
   }
 
-  /** The Redis of jobs, locks and messages; null: the metadata DB carries them. */
+  /**
+   * Returns the Redis configuration for jobs, locks and messages, or null if they use the metadata
+   * DB.
+   */
   public @Nullable RedisConfig redis() {
     String folder = PodEnvironment.REDIS_FOLDER;
     return config
@@ -214,7 +223,10 @@ public final class ServerSettings {
         .orElse(null);
   }
 
-  /** The OpenSearch of all web servers; null: each has its own index. */
+  /**
+   * Returns the configuration of the shared OpenSearch index, or null if each web server has its
+   * own index.
+   */
   public @Nullable SearchConfig search() {
     String folder = PodEnvironment.SEARCH_FOLDER;
     return config
@@ -232,7 +244,7 @@ public final class ServerSettings {
         .orElse(null);
   }
 
-  /** The settings of the SQL engine and the gateway. */
+  /** Returns the configuration of the SQL engine and the gateway. */
   public EngineConfig engine() {
     return EngineSettings.of(this);
   }

@@ -58,7 +58,7 @@ final class SettingsValidator {
     ServerConfig config = settings.config();
     match(PodEnvironment.META_MEMBER, config.meta().member(), ".+:\\d{1,5}", "HOST:PORT");
     if (settings.role() != Role.ALL) {
-      // Standalone mode takes every value other than "false" as true.
+      // Standalone mode treats any value other than "false" as true.
       match(
           PodEnvironment.STORAGE_PATH_STYLE,
           config.storage().pathStyle(),

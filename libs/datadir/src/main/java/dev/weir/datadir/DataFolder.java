@@ -15,61 +15,72 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that one laptop installation keeps, in one folder: nothing lives outside of it.
- * Immutable; only the process that holds the {@link FolderLock} writes.
+ * The directory that holds all state of a standalone installation. Immutable; only the process that
+ * holds the {@link FolderLock} writes to the directory.
  *
- * @param root absolute path
+ * @param root the absolute path
  */
 public record DataFolder(Path root) {
-  /** Raised when a folder written by this version cannot be read by the one before it. */
+  /** The format version. Incremented when the previous release can no longer read the directory. */
   static final int FORMAT = 1;
 
   private static final int TOKEN_BYTES = 32;
 
-  /** What a new folder may hold: the lock of the process that makes it, and its user's secrets. */
+  /**
+   * The entries allowed in an uninitialized directory: the lock of the initializing process, and
+   * the user's secrets.
+   */
   private static final Set<String> BEFORE_START = Set.of("lock", "secrets");
 
-  /** The folder at {@code path}, made absolute. Nothing is read or written yet. */
+  /** Returns the data directory at {@code path}, made absolute. Performs no I/O. */
   public static DataFolder at(Path path) {
     return new DataFolder(path.toAbsolutePath().normalize());
   }
 
-  /** State of the meta group: Raft log and RocksDB. */
+  /** Returns the directory of the meta group's Raft log and RocksDB state. */
   public Path meta() {
     return root.resolve("meta");
   }
 
-  /** Root of the object store: tables, results. */
+  /** Returns the root of the local object store, which holds tables and results. */
   public Path objects() {
     return root.resolve("objects");
   }
 
-  /** Names the bucket that has the tables instead; absent when none has. */
+  /**
+   * Returns the file that names the bucket storing the tables. It does not exist if tables are
+   * stored locally.
+   */
   public Path bucketFile() {
     return root.resolve("bucket");
   }
 
-  /** The metadata DB: dashboards, notebooks, sessions. */
+  /** Returns the directory of the metadata DB, which holds dashboards, notebooks and sessions. */
   public Path database() {
     return root.resolve("db");
   }
 
-  /** What the engine may lose: spill, staging, results. */
+  /**
+   * Returns the directory for the engine's disposable data: spill files, staging files and results.
+   */
   public Path scratch() {
     return root.resolve("scratch");
   }
 
-  /** Applied resources. */
+  /** Returns the directory of applied resources. */
   public Path resources() {
     return root.resolve("resources");
   }
 
-  /** Log files of the process. */
+  /** Returns the log directory. */
   public Path logs() {
     return root.resolve("logs");
   }
 
-  /** Where the process says how it can be reached; absent when none runs. */
+  /**
+   * Returns the file in which the running server records its PID and ports. It is removed when the
+   * server stops.
+   */
   public Path processFile() {
     return root.resolve("process.json");
   }
@@ -78,21 +89,24 @@ public record DataFolder(Path root) {
     return root.resolve("lock");
   }
 
-  /** Says which format the folder has; without it the folder is not Weir's. */
+  /**
+   * Returns the file that records the format version and marks the directory as a Weir data
+   * directory.
+   */
   public Path versionFile() {
     return root.resolve("VERSION");
   }
 
-  /** The administrator's token. */
+  /** Returns the file with the administrator's token. */
   public Path tokenFile() {
     return root.resolve("admin.token");
   }
 
   /**
-   * Makes the folder usable: creates it and its version mark when it is new.
+   * Creates and initializes the directory if it is new, and verifies that it is usable.
    *
-   * @throws WeirException DATA_FOLDER_UNUSABLE when it cannot be written, holds something else, or
-   *     was written by a version that this one cannot read
+   * @throws WeirException DATA_FOLDER_UNUSABLE if it is not writable, contains unrelated files, or
+   *     has an unsupported format
    */
   public void prepare() {
     try {
@@ -108,8 +122,8 @@ public record DataFolder(Path root) {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "The data folder " + root + " cannot be written: " + describe(e),
-          "Give another folder with --data, or give yourself the right to write there.",
+          "The data directory " + root + " is not writable: " + describe(e),
+          "Specify another directory with --data, or grant yourself write permission.",
           e);
     }
   }
@@ -119,8 +133,10 @@ public record DataFolder(Path root) {
       if (entries.anyMatch(entry -> !BEFORE_START.contains(entry.getFileName().toString()))) {
         throw new WeirException(
             ErrorCode.DATA_FOLDER_UNUSABLE,
-            "The folder " + root + " is not empty and holds no Weir data (it has no file VERSION).",
-            "Give an empty or new folder with --data.");
+            "The directory "
+                + root
+                + " is not empty and is not a Weir data directory (it has no VERSION file).",
+            "Specify an empty or new directory with --data.");
       }
     }
   }
@@ -130,22 +146,27 @@ public record DataFolder(Path root) {
     if (words.length != 2 || !words[0].equals("weir-data") || !words[1].matches("\\d{1,6}")) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "The file " + versionFile() + " does not say which format the data folder has.",
-          "Restore the folder from a backup, or give another one with --data.");
+          "The file " + versionFile() + " does not contain a valid data directory format version.",
+          "Restore the directory from a backup, or specify another one with --data.");
     }
     int format = Integer.parseInt(words[1]);
     if (format != FORMAT) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "The data folder %s has format %d; this Weir reads format %d."
+          "The data directory %s has format %d; this Weir version reads format %d."
               .formatted(root, format, FORMAT),
           format > FORMAT
-              ? "It was written by a newer Weir: use that version, or give another folder with --data."
-              : "It was written by an older Weir: export its tables with that version, or give another folder.");
+              ? "It was written by a newer Weir version. Use that version, or specify "
+                  + "another directory with --data."
+              : "It was written by an older Weir version. Export its tables with that "
+                  + "version, or specify another directory.");
     }
   }
 
-  /** The administrator's token, made on the first call and readable by the owner only. */
+  /**
+   * Returns the administrator's token, creating it on the first call in a file that only its owner
+   * can read.
+   */
   public String ensureAdminToken() {
     try {
       if (!Files.exists(tokenFile())) {
@@ -159,7 +180,7 @@ public record DataFolder(Path root) {
     }
   }
 
-  /** Keeps another token as the administrator's. */
+  /** Replaces the stored administrator's token. */
   public void replaceAdminToken(String token) {
     try {
       writeAtomically(tokenFile(), token + "\n", "rw-------");
@@ -168,7 +189,9 @@ public record DataFolder(Path root) {
     }
   }
 
-  /** The administrator's token, or empty when no process was ever started on this folder. */
+  /**
+   * Returns the administrator's token, or empty if no server was ever started on this directory.
+   */
   public Optional<String> adminToken() {
     try {
       return Files.exists(tokenFile())
@@ -184,8 +207,8 @@ public record DataFolder(Path root) {
   }
 
   /**
-   * Writes a small file so that a reader sees the old or the new content, never a part; durable
-   * when it returns.
+   * Writes a small file atomically, so that readers see either the old or the new content. The
+   * content is durable on return.
    */
   public static void writeAtomically(Path file, String content, String permissions)
       throws IOException {
