@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to write a data folder, held by one process at a time. The operating system drops it
- * when the process dies, however it dies.
+ * An exclusive lock on a data directory. The operating system releases it when the process exits,
+ * even after a crash.
  */
 public final class FolderLock implements AutoCloseable {
   private final FileChannel channel;
@@ -22,7 +22,7 @@ public final class FolderLock implements AutoCloseable {
   }
 
   /**
-   * Takes the lock.
+   * Acquires the lock.
    *
    * @throws WeirException DATA_FOLDER_IN_USE, naming the process that holds it
    */
@@ -41,15 +41,15 @@ public final class FolderLock implements AutoCloseable {
       closeQuietly(channel);
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "The data folder " + folder.root() + " cannot be locked: " + e.getMessage(),
-          "Check that you may write there and that its file system supports locks.",
+          "The data directory " + folder.root() + " cannot be locked: " + e.getMessage(),
+          "Check that the directory is writable and that its file system supports locks.",
           e);
     }
   }
 
   /**
-   * Whether a process holds it, found out by trying: for a command that is about to end that
-   * process, not for one that asks all the time.
+   * Returns whether a process holds the lock. The check briefly acquires a free lock, so it suits a
+   * command that is about to stop the server but must not be polled.
    */
   public static boolean isTaken(DataFolder folder) throws IOException {
     if (!Files.exists(folder.lockFile())) {
@@ -72,11 +72,12 @@ public final class FolderLock implements AutoCloseable {
     String holder =
         ProcessRecord.read(folder)
             .map(process -> "process %d, at %s".formatted(process.pid(), process.url()))
-            .orElse("another process that is just starting or stopping");
+            .orElse("another process that is starting or stopping");
     return new WeirException(
         ErrorCode.DATA_FOLDER_IN_USE,
-        "The data folder " + folder.root() + " is in use by " + holder + ".",
-        "Use that one (./weir status), stop it (./weir down), or give another folder with --data.");
+        "The data directory " + folder.root() + " is in use by " + holder + ".",
+        "Use that server (./weir status), stop it (./weir down), or specify another "
+            + "directory with --data.");
   }
 
   private static void closeQuietly(@Nullable FileChannel channel) {
@@ -84,7 +85,7 @@ public final class FolderLock implements AutoCloseable {
       try {
         channel.close();
       } catch (IOException expected) {
-        // Nothing was written through it.
+        // Safe to ignore: nothing was written to the channel.
       }
     }
   }

@@ -11,20 +11,19 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /**
- * Where the laptop's process has its tables: in its data folder, or in the bucket that its
- * environment names by the variables of a pod, with the credentials of {@code AWS_ACCESS_KEY_ID}
- * and {@code AWS_SECRET_ACCESS_KEY}. A data folder stays with the one that it began with, because
- * its catalog names files there.
+ * Opens the object store of standalone mode: the data directory, or a bucket configured with the
+ * same variables as a pod plus {@code AWS_ACCESS_KEY_ID} and {@code AWS_SECRET_ACCESS_KEY}. The
+ * location cannot change after the first start, because the catalog references files in it.
  */
 public final class LocalStore {
-  private static final String FOLDER = "the data folder itself";
+  private static final String FOLDER = "the data directory itself";
 
   private LocalStore() {}
 
   /**
-   * Opens it; the caller closes it.
+   * Opens the store. The caller closes it.
    *
-   * @throws WeirException INVALID_CONFIGURATION, UNAVAILABLE
+   * @throws WeirException INVALID_CONFIGURATION if the location has changed; UNAVAILABLE
    */
   public static ObjectStore open(DataFolder folder, Optional<StorageConfig.S3> bucket)
       throws IOException {
@@ -55,12 +54,12 @@ public final class LocalStore {
               + folder.root()
               + " are in "
               + known
-              + ", and the environment asks for "
+              + ", but the environment specifies "
               + wanted,
           "Set "
               + PodEnvironment.STORAGE_BUCKET
-              + " and its like as they were at the first start, or give another folder with"
-              + " --data.");
+              + " and the related variables as they were at the first start, or specify "
+              + "another directory with --data.");
     }
   }
 }

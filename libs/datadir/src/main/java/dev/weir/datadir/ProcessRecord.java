@@ -9,28 +9,28 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /**
- * How the process that runs on a data folder can be reached.
+ * The PID and ports of the server that runs on a data directory.
  *
- * @param pid of the all-in-one process
- * @param httpPort web, REST, Iceberg REST
- * @param flightPort Flight SQL
- * @param startedEpochMillis when it began to start
+ * @param pid the ID of the standalone server process
+ * @param httpPort the port of the web UI, REST and Iceberg REST
+ * @param flightPort the Flight SQL port
+ * @param startedEpochMillis the time at which the server started
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProcessRecord(long pid, int httpPort, int flightPort, long startedEpochMillis) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** Base address of its HTTP door, without a slash at the end. */
+  /** Returns the base URL of the HTTP server, without a trailing slash. */
   public String url() {
     return "http://127.0.0.1:" + httpPort;
   }
 
-  /** Whether a process of that id runs. */
+  /** Returns whether a process with this PID is running. */
   public boolean isAlive() {
     return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
   }
 
-  /** The record of the process that runs on {@code folder}; empty when none does. */
+  /** Reads the record of the server on {@code folder}. Empty if no server is running. */
   public static Optional<ProcessRecord> read(DataFolder folder) {
     try {
       if (!Files.exists(folder.processFile())) {
@@ -43,7 +43,7 @@ public record ProcessRecord(long pid, int httpPort, int flightPort, long started
     }
   }
 
-  /** Writes the record; the caller holds the folder's lock. */
+  /** Writes the record. The caller must hold the data directory lock. */
   public void write(DataFolder folder) {
     try {
       DataFolder.writeAtomically(
@@ -53,7 +53,7 @@ public record ProcessRecord(long pid, int httpPort, int flightPort, long started
     }
   }
 
-  /** Removes the record; the caller holds the folder's lock. */
+  /** Deletes the record. The caller must hold the data directory lock. */
   public static void remove(DataFolder folder) {
     try {
       Files.deleteIfExists(folder.processFile());

@@ -1,4 +1,7 @@
-/** The data folder: layout, lock, version, admin token, running process. */
+/**
+ * The data directory of standalone mode: its layout, lock, format version, admin token and process
+ * record.
+ */
 @NullMarked
 package dev.weir.datadir;
 

@@ -11,13 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * All addresses of a name, as those of a headless Service are its ready pods. The name is looked up
- * on threads of its own: the system's resolver may take seconds, and a virtual thread that waits in
- * it keeps a thread of the scheduler from all others, requests that need no name among them. One
- * lookup at a time; the JVM itself keeps what it has found for some seconds. Thread-safe.
+ * Resolves a host name to all its addresses, such as the ready pods of a headless Service. Lookups
+ * run on dedicated platform threads: the system resolver can block for seconds and would pin the
+ * carrier of a virtual thread, delaying unrelated requests. Runs one lookup at a time; the JVM also
+ * caches results for a few seconds. Thread-safe.
  */
 final class Addresses implements Supplier<List<String>> {
-  /** What was found out before is not trusted: nobody may have asked for hours. */
+  /**
+   * The age after which a result is not used. Lookups run on demand, so the last result may be
+   * hours old.
+   */
   private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final Executor LOOKUPS =
@@ -47,8 +50,8 @@ final class Addresses implements Supplier<List<String>> {
   }
 
   /**
-   * What is known, which may be some seconds old; waits for a lookup when it is older. None while
-   * the name is unknown.
+   * Returns the latest addresses, which may be a few seconds old, or waits for a lookup if they are
+   * stale. Empty if the name does not resolve.
    */
   @Override
   public List<String> get() {
@@ -81,12 +84,12 @@ final class Addresses implements Supplier<List<String>> {
     }
   }
 
-  /** The name in {@code host:port}. */
+  /** Returns the host in {@code host:port}. */
   static String hostOf(String target) {
     return target.substring(0, target.lastIndexOf(':'));
   }
 
-  /** An address as it stands before a port. */
+  /** Formats an IP address for use before a port, adding brackets for IPv6. */
   static String literal(String address) {
     return address.indexOf(':') < 0 ? address : "[" + address + "]";
   }

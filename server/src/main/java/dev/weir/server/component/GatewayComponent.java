@@ -53,7 +53,8 @@ public final class GatewayComponent implements AutoCloseable {
    *
    * @param engine starts the engine, with compute in this process or on remote nodes
    * @param flightHost the interface that Flight SQL listens on
-   * @param onlyWriter whether no other gateway can be committing the files that a start finds
+   * @param onlyWriter whether this is the only gateway, so that uncommitted files found at startup
+   *     are certainly orphans
    */
   public record Adapters(
       ObjectStore store,
@@ -165,7 +166,7 @@ public final class GatewayComponent implements AutoCloseable {
         engine.gateway(), uploadFolder, Objects.requireNonNull(writes)::preview);
   }
 
-  /** Whether Flight SQL is listening. */
+  /** Reports whether the Flight SQL server is listening. */
   public PartStatus check() {
     int port = flight.port();
     return new PartStatus("Flight SQL", port > 0, port > 0 ? "port " + port : "not listening");

@@ -22,12 +22,18 @@ import org.slf4j.LoggerFactory;
 final class GatewayEndpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayEndpoints.class);
 
-  /** Web servers fetch a result at once; users request the next page later. */
+  /**
+   * The idle time required before shutdown. Web servers fetch a result immediately, but users
+   * request further pages later.
+   */
   private static final Duration QUIET = Duration.ofSeconds(10);
 
   private static final Duration DRAIN = Duration.ofSeconds(PodEnvironment.GATEWAY_DRAIN_SECONDS);
 
-  /** Aborted statements end, and their clients fetch the error, before the endpoints close. */
+  /**
+   * The time allowed for aborted statements to end, and for their clients to fetch the error,
+   * before the endpoints close.
+   */
   private static final Duration ABORT_DRAIN = Duration.ofSeconds(5);
 
   private static final Duration ABORT_QUIET = Duration.ofSeconds(1);
@@ -57,7 +63,10 @@ final class GatewayEndpoints implements AutoCloseable {
             otherScalers(settings.config())));
   }
 
-  /** The scaler endpoints of the other gateways; none if their address is not configured. */
+  /**
+   * Returns a supplier of the other gateways' scaler endpoints, which is empty if their address is
+   * not configured.
+   */
   private static Supplier<List<String>> otherScalers(ServerConfig config) {
     Optional<String> all = config.gateway().allTarget();
     if (all.isEmpty()) {
@@ -74,7 +83,9 @@ final class GatewayEndpoints implements AutoCloseable {
   public void close() {
     gateway.flight().leave();
     if (!queries.drain(node::running, QUIET, DRAIN)) {
-      LOG.atWarn().addKeyValue("queries", node.running()).log("queries are cut off");
+      LOG.atWarn()
+          .addKeyValue("queries", node.running())
+          .log("aborting queries that did not finish before shutdown");
       node.abortRunning();
       boolean unused = queries.drain(node::running, ABORT_QUIET, ABORT_DRAIN);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes what a process has started, in reverse order. Thread-safe. */
+/** Closes the resources of a process in reverse order of registration. Thread-safe. */
 public final class Lifecycle implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
@@ -22,14 +22,14 @@ public final class Lifecycle implements AutoCloseable {
   }
 
   /**
-   * A resource that is opened on first use, and closed at this position of the order. A failed
-   * attempt to open it is repeated on the next use.
+   * Registers a resource that is opened on first use and closed according to its registration
+   * order. If opening fails, the next use tries again.
    */
   public <T extends AutoCloseable> Supplier<T> addLazily(Supplier<T> opener) {
     return add(new Lazy<>(opener));
   }
 
-  /** A resource that fails to close is logged, and the others are still closed. */
+  /** Closes all resources. A failure is logged and does not prevent closing the others. */
   @Override
   public void close() {
     for (AutoCloseable resource = started.poll(); resource != null; resource = started.poll()) {

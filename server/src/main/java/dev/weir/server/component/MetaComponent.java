@@ -16,7 +16,7 @@ public final class MetaComponent implements AutoCloseable {
   /**
    * Starts the member.
    *
-   * @param config the transport: a group of one without listeners, or a member on a network
+   * @param config configures either a single-member group without listeners or a networked member
    */
   public MetaComponent(MetaConfig config, ObjectStore store) {
     this.node = MetaNode.start(config, store);
@@ -33,7 +33,7 @@ public final class MetaComponent implements AutoCloseable {
     return service;
   }
 
-  /** A member that the group has not admitted yet is alive, but not ready. */
+  /** Reports readiness. A member that the group has not admitted yet is alive but not ready. */
   public PartStatus check() {
     RaftStatus status = node.status();
     if (!status.peerIds().contains(status.nodeId())) {

@@ -22,20 +22,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to the meta group: calls go round its members, and questions that fail because a member
- * is away are asked again of the next. Changes are not: whether one took effect is then not known.
+ * A gRPC connection to the meta group. Calls are balanced round-robin across the members, and reads
+ * that fail because a member is unavailable are retried on the next. Writes are not retried,
+ * because they may already have taken effect.
  */
 public final class MetaLink implements AutoCloseable {
   private static final int STATE_SECONDS = 2;
   private static final long CLOSE_SECONDS = 5;
 
   /**
-   * While no member can be reached, it is tried so often. Left to itself, gRPC tries ever more
-   * seldom, and calls that wait would wait on when the catalog has been back for long.
+   * The reconnect interval while no member is reachable. With gRPC's own exponential backoff,
+   * waiting calls would stay blocked long after meta has recovered.
    */
   private static final long RECONNECT_MILLIS = 1_000;
 
-  /** As many as there is time for; pauses are at most a second long. */
+  /**
+   * High enough that the call deadline ends the retries first; the backoff is at most one second.
+   */
   private static final int ATTEMPTS_MAX = 40;
 
   private static final String SERVICE = MetaServiceGrpc.SERVICE_NAME;
@@ -74,15 +77,17 @@ public final class MetaLink implements AutoCloseable {
   }
 
   /**
-   * @param target as gRPC names it; nothing is connected yet
-   * @param tls null: plaintext
+   * Creates a link that connects lazily.
+   *
+   * @param target the gRPC target string
+   * @param tls null for plaintext
    */
   static MetaLink to(String target, PartToken token, @Nullable PartTls tls) {
     return to(target, token, tls, new MetaPatience());
   }
 
   /**
-   * @param patience with calls that bring no deadline of their own
+   * @param patience the policy for calls that have no deadline of their own
    */
   static MetaLink to(String target, PartToken token, @Nullable PartTls tls, MetaPatience patience) {
     ManagedChannel channel =
@@ -114,12 +119,12 @@ public final class MetaLink implements AutoCloseable {
     return stub;
   }
 
-  /** Whether the group answers and is led. */
+  /** Reports whether the group is reachable and has a leader. */
   PartStatus state() {
     return state(stub);
   }
 
-  /** Whether the group behind a stub answers and is led. */
+  /** Reports whether the group behind a stub is reachable and has a leader. */
   public static PartStatus state(MetaServiceBlockingStub meta) {
     try {
       MetaStatus status =
@@ -131,13 +136,13 @@ public final class MetaLink implements AutoCloseable {
     }
   }
 
-  /** The status of a group with this leader; the id is empty if there is none. */
+  /** Returns the status of a group with the given leader. The ID is empty if there is no leader. */
   static PartStatus state(String leaderId, long appliedIndex) {
     boolean led = !leaderId.isEmpty();
     return new PartStatus(
         PartStatus.META,
         led,
-        led ? "leader " + leaderId + ", log at " + appliedIndex : "no leader");
+        led ? "leader " + leaderId + ", applied index " + appliedIndex : "no leader");
   }
 
   @Override

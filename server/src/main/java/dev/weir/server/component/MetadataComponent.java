@@ -45,13 +45,16 @@ public final class MetadataComponent implements AutoCloseable {
     metrics.register(new ActivityMetrics(audit, history));
   }
 
-  /** H2 shuts down when a write meets a full disk, so log entries wait in memory instead. */
+  /**
+   * Fails if the disk is almost full, so that log entries stay buffered in memory. H2 shuts down
+   * when a write hits a full disk.
+   */
   private static MetadataDatabase requireSpace(MetadataDatabase database, Path data) {
     if (database.kind() == DatabaseKind.H2 && data.toFile().getUsableSpace() < DISK_RESERVE_BYTES) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "The query history and the audit log cannot be updated: the disk is almost full.",
-          "Free space in the data folder; buffered entries are then written.");
+          "Free up space in the data directory. The buffered entries will then be " + "written.");
     }
     return database;
   }
@@ -64,15 +67,15 @@ public final class MetadataComponent implements AutoCloseable {
   }
 
   /**
-   * The database.
+   * Returns the database, opening it on first use.
    *
-   * @throws WeirException as {@link MetadataDatabase#open}
+   * @throws WeirException as for {@link MetadataDatabase#open}
    */
   public MetadataDatabase database() {
     return database.get();
   }
 
-  /** Jobs, locks and messages between processes. */
+  /** Returns the service for jobs, locks and messages between processes. */
   public Coordination coordination() {
     return coordination.get();
   }
@@ -85,7 +88,9 @@ public final class MetadataComponent implements AutoCloseable {
     return history;
   }
 
-  /** Closes a user of these services before them, whatever else closes it. */
+  /**
+   * Registers a dependent to be closed before these services, even if another owner also closes it.
+   */
   public void addDependent(AutoCloseable dependent) {
     lifecycle.add(dependent);
   }
@@ -96,7 +101,7 @@ public final class MetadataComponent implements AutoCloseable {
     audit.flush();
   }
 
-  /** Whether the database responds now. */
+  /** Reports whether the database currently responds. */
   public PartStatus checkDatabase() {
     try {
       return new PartStatus("metadata DB", true, database().checkReady());

@@ -1,13 +1,13 @@
 package dev.weir.server.component;
 
 /**
- * Whether a part of this process does what it is for.
+ * The health of a component of this process.
  *
- * @param name of the part
- * @param ready whether it does
- * @param detail for a person
+ * @param name the component name
+ * @param ready whether the component is working
+ * @param detail a human-readable explanation
  */
 public record PartStatus(String name, boolean ready, String detail) {
-  /** Name of the catalog. */
+  /** The name of the meta component. */
   public static final String META = "meta";
 }

@@ -9,12 +9,15 @@ import javax.net.ssl.SSLContext;
 import org.apache.iceberg.rest.auth.TLSConfigurer;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of a part for Iceberg's REST client, which makes it by its name. For one thread. */
+/**
+ * Provides a component's TLS context to Iceberg's REST client, which instantiates this class by
+ * name. Not thread-safe.
+ */
 public final class PartTlsConfigurer implements TLSConfigurer {
-  /** The client's property with the name of this class. */
+  /** The client property that names this class. */
   static final String PROPERTY = "rest.client.tls.configurer-impl";
 
-  /** The client's property with the folder of {@link TlsFolder}. */
+  /** The client property that holds the path of the {@link TlsFolder}. */
   static final String FOLDER = "weir.tls.folder";
 
   private @Nullable PartTls tls;

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for what a pod cannot start without. Pods of a warehouse are made at once, in no order; one
- * that ended because another was not there yet would be started again later and later.
+ * Waits for the dependencies that a pod needs in order to start. The pods of a warehouse are
+ * created simultaneously; a pod that exited because another was not up yet would be restarted with
+ * an increasing backoff.
  */
 final class Patience {
   private static final Logger LOG = LoggerFactory.getLogger(Patience.class);
@@ -25,11 +26,11 @@ final class Patience {
   private Patience() {}
 
   /**
-   * What the supplier gives, as soon as it does.
+   * Calls the supplier until it succeeds.
    *
-   * @param what is waited for, for the log
-   * @throws RuntimeException the supplier's last failure, after five minutes; at once one that
-   *     waiting does not mend
+   * @param what the name of the dependency, for the log
+   * @throws RuntimeException the supplier's last failure after five minutes, or a non-transient
+   *     failure immediately
    */
   static <T> T untilThere(String what, Supplier<T> supplier) {
     RetryPolicy<T> policy =
@@ -41,7 +42,7 @@ final class Patience {
             .onRetryScheduled(
                 retry -> {
                   if ((retry.getAttemptCount() - 1) % TOLD_EVERY == 0) {
-                    LOG.info("waits for {}: {}", what, retry.getLastException().getMessage());
+                    LOG.info("waiting for {}: {}", what, retry.getLastException().getMessage());
                   }
                 })
             .build();

@@ -35,9 +35,12 @@ import java.util.function.Supplier;
 import org.apache.iceberg.rest.RESTCatalog;
 import org.jspecify.annotations.Nullable;
 
-/** The process of a pod: the component of its role, over network transports. */
+/**
+ * The server process in a pod. It runs the component of its role and reaches the others over the
+ * network.
+ */
 public final class PodProcess implements ProcessParts {
-  /** How long a query waits for a gateway: a lost one is replaced in that time. */
+  /** How long a query waits for a gateway; long enough for a lost gateway to be replaced. */
   private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(30);
 
   private final Lifecycle lifecycle = new Lifecycle();
@@ -77,8 +80,8 @@ public final class PodProcess implements ProcessParts {
   }
 
   /**
-   * The member founds the group if the operator names it as the founder, and otherwise waits to be
-   * admitted. An existing log takes precedence over both.
+   * Starts the meta member. It bootstraps the group if the operator names it as the founder, and
+   * otherwise waits to be admitted. An existing Raft log takes precedence over both.
    */
   private void startMeta() {
     Path folder = settings.data().resolve("meta");
@@ -166,7 +169,8 @@ public final class PodProcess implements ProcessParts {
                     transports.tls()),
                 new ComputeNode.Surroundings(
                     store, new ObjectStoreFileIO(store), meta(), transports.token(), metrics)));
-    checks.add(() -> new PartStatus("compute", node.port() > 0, node.running() + " queries run"));
+    checks.add(
+        () -> new PartStatus("compute", node.port() > 0, node.running() + " queries running"));
   }
 
   private PartStatus checkMeta() {

@@ -26,12 +26,15 @@ import org.apache.iceberg.catalog.Catalog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process does beside the laptop's doors when the start-up cache of the image is made: it
- * starts every part of a cluster as a pod would, and has them answer queries together. The parts
- * listen on the ports of pods, so that there can be one at a time in a network.
+ * The cluster part of the AOT training run for the image: starts every component as a pod would and
+ * runs queries through them. The components bind the fixed pod ports, so only one training run can
+ * use a network namespace at a time.
  */
 public final class PodTraining {
-  /** So often what matters is used: the cache also keeps which methods are hot. */
+  /**
+   * The number of repetitions of important code paths; the cache also records which methods are
+   * hot.
+   */
   private static final int ROUNDS = 20;
 
   private static final String POD = "training";
@@ -50,11 +53,11 @@ public final class PodTraining {
   private final @Nullable Path tls;
 
   /**
-   * @param bucket as {@code http://USER:SECRET@HOST:PORT/NAME}
-   * @param folder for all that the parts write
-   * @param catalogUrl where Iceberg REST is reached
-   * @param adminToken that it takes
-   * @param tls folder with a certificate for loopback; null: the parts speak plaintext
+   * @param bucket the bucket, as {@code http://USER:SECRET@HOST:PORT/NAME}
+   * @param folder the directory for all files that the components write
+   * @param catalogUrl the URL of the Iceberg REST endpoint
+   * @param adminToken a token that the endpoint accepts
+   * @param tls a directory with a certificate for loopback; null for plaintext
    */
   public PodTraining(
       URI bucket, Path folder, String catalogUrl, String adminToken, @Nullable Path tls) {
@@ -65,7 +68,7 @@ public final class PodTraining {
     this.tls = tls;
   }
 
-  /** Starts the parts, uses them and stops them. */
+  /** Starts the components, exercises them and stops them. */
   public void run(String version) throws IOException {
     writeSecrets();
     useStore();
@@ -91,7 +94,7 @@ public final class PodTraining {
 
   private static void ask(QueryGateway gateway, String sql) throws IOException {
     QueryRequest plain = QueryRequest.of(ProcessParts.SERVICE, sql, Origin.of(Origin.Kind.CONSOLE));
-    // From the cache of results, only the first would reach the node.
+    // Bypass the result cache; otherwise only the first query would reach the compute node.
     QueryRequest request =
         new QueryRequest(
             plain.caller(),
@@ -153,7 +156,7 @@ public final class PodTraining {
     return ServerSettings.of(variables);
   }
 
-  /** Where a pod has them mounted, below the folder. */
+  /** Writes the secrets under the training directory, at the paths where a pod mounts them. */
   private void writeSecrets() throws IOException {
     String[] keys = bucket.getUserInfo().split(":", 2);
     write(PodEnvironment.ADMIN_FOLDER, "token", adminToken);

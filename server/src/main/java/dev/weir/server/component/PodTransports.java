@@ -56,10 +56,14 @@ final class PodTransports implements AutoCloseable {
                     settings, settings.database().orElseGet(this::embeddedDatabase), metrics));
   }
 
-  /** Manifests of earlier releases give the metadata DB only to web and worker pods. */
+  /**
+   * Falls back to an embedded database. Manifests from earlier releases configure the metadata DB
+   * only for web and worker pods.
+   */
   private DatabaseConfig embeddedDatabase() {
     LOG.warn(
-        "{} is not set: the query history, usage and audit entries of this pod stay in its data folder",
+        "{} is not set: this pod stores its query history, usage and audit entries in "
+            + "its own data directory",
         PodEnvironment.DATABASE_URL);
     return DatabaseConfig.onDisk(settings.data().resolve("db"));
   }
@@ -74,7 +78,10 @@ final class PodTransports implements AutoCloseable {
         token);
   }
 
-  /** A gateway is reached by its address; its certificate has the name of the Service. */
+  /**
+   * Creates a channel to a gateway's IP address, verifying its certificate against the Service
+   * name.
+   */
   private ManagedChannel channel(String address, String name) {
     return NettyChannelBuilder.forTarget(address, PartTls.ofClient(tls))
         .withOption(
@@ -85,7 +92,10 @@ final class PodTransports implements AutoCloseable {
         .build();
   }
 
-  /** An endpoint for other components on all interfaces, with their token and TLS. */
+  /**
+   * Returns a listener configuration for other components: all interfaces, with the component token
+   * and TLS.
+   */
   MetaConfig.Listen listen(int port) {
     return new MetaConfig.Listen(ALL_INTERFACES, port, token, tls);
   }
@@ -102,7 +112,10 @@ final class PodTransports implements AutoCloseable {
     return store.get();
   }
 
-  /** As {@link #store}, waiting for it: the pods of a warehouse start in no order. */
+  /**
+   * Like {@link #store}, but waits for the store to become available, because the pods of a
+   * warehouse start in any order.
+   */
   ObjectStore awaitStore() {
     return Patience.untilThere("the object store", store);
   }

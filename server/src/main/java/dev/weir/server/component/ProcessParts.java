@@ -12,49 +12,45 @@ import dev.weir.web.catalog.CatalogAccess;
 import java.util.List;
 
 /**
- * The components as this process reaches them: directly if it has started them, otherwise through a
+ * Provides access to Weir's components: directly if they run in this process, otherwise through a
  * client. Thread-safe.
  */
 public interface ProcessParts extends AutoCloseable {
 
-  /** The identity of Weir's own work. */
+  /** The caller identity for Weir's internal operations. */
   Caller SERVICE = new Caller("default", "admin", "Weir", List.of(), true);
 
-  /** The meta service. */
   MetaServiceBlockingStub meta();
 
-  /** Identifies callers by their tokens. */
+  /** Returns the authenticator that identifies callers by their tokens. */
   default Authenticator authenticator() {
     return new MetaAuthenticator(meta());
   }
 
-  /** Runs queries. */
   QueryGateway gateway();
 
-  /** Loads files. */
   FileUploads uploads();
 
-  /** The Iceberg REST endpoint. */
+  /** Returns the router of the Iceberg REST endpoint. */
   IcebergRestRouter icebergRest();
 
-  /** The catalog with the permissions of the service. */
+  /** Returns the catalog, accessed with the privileges of the service identity. */
   CatalogAccess catalog();
 
-  /** The object store. */
   ObjectStore store();
 
-  /** The metadata DB and the services over it. */
+  /** Returns the metadata DB and the services built on it. */
   MetadataComponent metadata();
 
   /**
-   * Whether others are served while meta does not answer: they are told what is wrong, which they
-   * are not by a process that load balancers leave out.
+   * Returns whether this process stays ready while meta is unavailable. Clients then get an error
+   * that names the cause, which they would not get if load balancers removed the process.
    */
   default boolean servesWithoutMeta() {
     return false;
   }
 
-  /** One entry a part; each is asked just now. Never fails. */
+  /** Checks each component now and returns one status per component. Never throws. */
   List<PartStatus> check();
 
   @Override

@@ -13,13 +13,13 @@ import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.rest.RESTCatalog;
 import org.apache.iceberg.rest.auth.AuthProperties;
 
-/** The catalog behind Iceberg REST, with the rights of the service. */
+/** Opens the catalog through Iceberg REST, with the privileges of the service identity. */
 final class RemoteCatalog {
   private static final String CONNECT_MILLIS = "3000";
 
   /**
-   * Longer than meta itself waits for its group. Without a limit, a call to a machine that has lost
-   * its power would wait for a quarter of an hour.
+   * The response timeout, longer than meta's own timeout for its Raft group. Without it, a call to
+   * a host that has lost power would block for 15 minutes.
    */
   private static final String ANSWER_MILLIS =
       Long.toString(MetaConfig.TIMEOUT_MILLIS_DEFAULT + 5_000);
@@ -27,9 +27,9 @@ final class RemoteCatalog {
   private RemoteCatalog() {}
 
   /**
-   * Requests the catalog's configuration once.
+   * Opens the catalog, which requests its configuration once.
    *
-   * @param storage where the files of the tables are
+   * @param storage the location of the table files
    * @throws org.apache.iceberg.exceptions.RESTException if meta does not respond
    */
   static RESTCatalog open(ServerSettings settings, StorageConfig storage) {

@@ -25,7 +25,7 @@ public final class CurrentRun {
   private CurrentRun() {}
 
   /**
-   * A copy of the resource with the current run fields and conditions.
+   * Returns a copy of the resource with the current run fields and conditions.
    *
    * @param addRuns writes the run fields into the status of a document
    */
@@ -55,7 +55,7 @@ public final class CurrentRun {
         : !((Report) resource).getSpec().suspend();
   }
 
-  /** For the single message column of {@code weir get}. */
+  /** Summarizes the last and next run for the single message column of {@code weir get}. */
   private static String summary(JsonNode status, LastRun run) {
     String next = status.path("nextRunTime").textValue();
     boolean failed = status.path("lastRunState").asText().equals("Failed");

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of YAML files that are new, changed or gone under the paths given to {@code ./weir up -f}.
- * Looks at times and sizes once a second: works on every file system, sees editors that replace
- * files, and costs nothing for the few files that there are.
+ * Reports resource files that are created, changed or deleted under the paths passed to {@code
+ * ./weir up -f}. Polls modification times and sizes once a second, which works on every file
+ * system, handles editors that replace files, and is cheap for a small number of files.
  */
 public final class FolderWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FolderWatch.class);
@@ -32,34 +32,33 @@ public final class FolderWatch implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("folder-watch").factory());
 
-  /** What a file looked like. */
+  /** The attributes by which a change to a file is detected. */
   private record Mark(long modifiedMillis, long size) {}
 
   /**
-   * A file that changed.
+   * A change to a file.
    *
-   * @param file absolute path
-   * @param gone it is not there any more
+   * @param file the absolute path
+   * @param gone whether the file was deleted
    */
   public record Change(Path file, boolean gone) {}
 
   /**
-   * @param paths files and folders; of a folder, the files directly in it
-   * @param listener called by one thread, in the order of the files' names; what it throws is
-   *     logged
+   * @param paths the files and directories to watch; directories are not searched recursively
+   * @param listener called from one thread at a time, in file name order; its exceptions are logged
    */
   public FolderWatch(List<Path> paths, Consumer<Change> listener) {
     this.paths = List.copyOf(paths);
     this.listener = listener;
   }
 
-  /** Tells of every file that is there, in this thread, and goes on in the background. */
+  /** Reports all existing files on the calling thread, then continues to poll in the background. */
   public void start() {
     look();
     timer.scheduleWithFixedDelay(this::look, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Whether a change of {@code file} would be told, if it were there. */
+  /** Returns whether {@code file} is under a watched path, whether or not it exists. */
   public boolean covers(Path file) {
     return paths.stream()
         .map(path -> path.toAbsolutePath().normalize())
@@ -80,7 +79,7 @@ public final class FolderWatch implements AutoCloseable {
           .filter(entry -> !entry.getValue().equals(seen.put(entry.getKey(), entry.getValue())))
           .forEach(entry -> tell(new Change(entry.getKey(), false)));
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot look for changed resource files under {}", paths, e);
+      LOG.warn("cannot scan {} for changed resource files", paths, e);
     }
   }
 

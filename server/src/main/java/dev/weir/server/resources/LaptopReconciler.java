@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes resources true on a laptop: content through the appliers that the operator uses, a table's
- * files through {@link TableFiller}; a Warehouse and a ComputeCluster are this process itself.
+ * Reconciles resources in standalone mode. Content resources use the same appliers as the operator,
+ * and {@link TableFiller} loads a table's files. A Warehouse or ComputeCluster maps to this process
+ * itself.
  */
 public final class LaptopReconciler implements ResourceReconciler {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
@@ -28,10 +29,10 @@ public final class LaptopReconciler implements ResourceReconciler {
   private final ProcessResources process;
 
   /**
-   * @param api of this very process, with the administrator's token
-   * @param store finds what resources name
+   * @param api a client of this process's REST API, with the administrator's token
+   * @param store resolves references between resources
    * @param filler loads a table's files
-   * @param process answers for the kinds that are this process
+   * @param process handles Warehouses and ComputeClusters
    */
   public LaptopReconciler(
       WeirApi api, ResourceStore store, TableFiller filler, ProcessResources process) {
@@ -82,7 +83,7 @@ public final class LaptopReconciler implements ResourceReconciler {
       return appliers.delete(typed);
     }
     process.delete(typed);
-    return resource.key() + " deleted; this process goes on";
+    return resource.key() + " deleted; the standalone server keeps running";
   }
 
   static WeirResource<?, ?> typed(StoredResource resource) {

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The resources of this installation: stored, and made true in the background. Thread-safe. */
+/**
+ * Stores the resources of a standalone installation and reconciles them in the background.
+ * Thread-safe.
+ */
 public final class LaptopResources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LaptopResources.class);
 
@@ -27,13 +30,13 @@ public final class LaptopResources implements AutoCloseable {
   private final ReconcileLoop loop;
   private final FolderWatch watch;
 
-  /** What became of one applied resource. */
+  /** The outcome of applying one resource. */
   public record Applied(ResourceKey key, ResourceStore.Outcome outcome) {}
 
   /**
-   * @param store where they are kept
-   * @param reconciler makes them true
-   * @param watched files and folders that are applied now and whenever they change
+   * @param store persists the resources
+   * @param reconciler reconciles them
+   * @param watched the files and directories to apply at start and whenever they change
    */
   public LaptopResources(ResourceStore store, ResourceReconciler reconciler, List<Path> watched) {
     this.store = store;
@@ -42,16 +45,14 @@ public final class LaptopResources implements AutoCloseable {
     this.watch = new FolderWatch(watched, this::onFileChange);
   }
 
-  /**
-   * Applies the watched files and begins to make everything true. The REST API must answer already.
-   */
+  /** Applies the watched files and starts reconciling. The REST API must already be available. */
   public void start() {
     watch.start();
     forgetFilesThatAreGone();
     loop.start();
   }
 
-  /** Stores a resource and asks for it to be made true. */
+  /** Stores a resource and enqueues it for reconciliation. */
   public Applied apply(WeirResource<?, ?> resource, @Nullable String source) {
     ObjectNode document = ResourceWriter.toTree(resource);
     document.withObject("metadata").put("namespace", resource.namespaceOrDefault());
@@ -61,14 +62,13 @@ public final class LaptopResources implements AutoCloseable {
     return new Applied(key, outcome);
   }
 
-  /** All resources. */
   public List<StoredResource> list() {
     return store.list();
   }
 
   /**
-   * Where it is: what failed is pending while another attempt is to come; what is ready stays so
-   * while it is looked at again, as after a restart.
+   * Returns the phase to report. A failed resource is pending while another attempt is queued; a
+   * ready resource stays ready while it is reconciled again, such as after a restart.
    */
   public StoredResource.Phase phase(StoredResource resource) {
     StoredResource.Phase phase = resource.phase();
@@ -76,7 +76,7 @@ public final class LaptopResources implements AutoCloseable {
     return again ? StoredResource.Phase.Pending : phase;
   }
 
-  /** The resource of that name; RESOURCE_NOT_FOUND when there is none. */
+  /** Returns a resource, or fails with RESOURCE_NOT_FOUND. */
   public StoredResource require(ResourceKey key) {
     return store
         .find(key)
@@ -84,11 +84,11 @@ public final class LaptopResources implements AutoCloseable {
             () ->
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
-                    "There is no " + key + ".",
-                    "./weir get " + key.kind() + " lists what there is."));
+                    key + " does not exist.",
+                    "List the existing resources with ./weir get " + key.kind() + "."));
   }
 
-  /** Undoes and forgets a resource; the answer says what became of its data. */
+  /** Deletes a resource and returns a message that describes what happened to its data. */
   public String delete(ResourceKey key) {
     String message = reconciler.delete(require(key));
     store.delete(key);
@@ -121,8 +121,8 @@ public final class LaptopResources implements AutoCloseable {
   }
 
   /**
-   * Files that were deleted while nobody watched. Only under watched paths: others may just be
-   * elsewhere now.
+   * Deletes the resources whose files were removed while the server was stopped. Only watched paths
+   * are checked, because other files may just have been moved.
    */
   private void forgetFilesThatAreGone() {
     store.list().stream()
@@ -136,7 +136,7 @@ public final class LaptopResources implements AutoCloseable {
   private void deleteAllFrom(String source, Set<ResourceKey> but) {
     for (StoredResource resource : store.list()) {
       if (source.equals(resource.source()) && !but.contains(resource.key())) {
-        LOG.info("{}: it is no longer in {}", delete(resource.key()), source);
+        LOG.info("{}: it was removed from {}", delete(resource.key()), source);
       }
     }
   }

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The kinds that are this process itself: a Warehouse and its ComputeClusters need no pods here.
- * Their settings for pods mean nothing on a laptop, and their status says what they are instead.
+ * Reconciles Warehouses and ComputeClusters in standalone mode, where they map to this process
+ * instead of pods. Their pod settings have no effect, and their status messages say so.
  */
 public final class ProcessResources {
   /** The optional components of standalone mode, and the variable that enables each. */
@@ -46,9 +46,9 @@ public final class ProcessResources {
   /**
    * @param store holds the resources
    * @param meta receives their settings
-   * @param version of this process
-   * @param url of its HTTP door
-   * @param flightSqlUrl of its Flight SQL door
+   * @param version the version of this process
+   * @param url the URL of its HTTP server
+   * @param flightSqlUrl the URL of its Flight SQL server
    * @param enabled the optional components that this process is configured with
    */
   public ProcessResources(
@@ -70,14 +70,12 @@ public final class ProcessResources {
     this.flightSqlUrl = flightSqlUrl;
   }
 
-  /** Whether the resource is a Warehouse or a ComputeCluster. */
+  /** Returns whether the resource is a Warehouse or a ComputeCluster. */
   static boolean covers(WeirResource<?, ?> resource) {
     return resource instanceof Warehouse || resource instanceof ComputeCluster;
   }
 
-  /**
-   * Puts the settings of a {@linkplain #covers covered} resource in force and returns its status.
-   */
+  /** Applies the settings of a {@linkplain #covers covered} resource and returns its status. */
   WeirStatus apply(WeirResource<?, ?> resource, Instant now) {
     boolean counts = settings.publish().contains(resource.getMetadata().getUid());
     return resource instanceof Warehouse warehouse
@@ -96,18 +94,20 @@ public final class ProcessResources {
       conditions.fails(
           ConditionType.READY,
           Reason.INVALID_SPEC,
-          "profile Production needs a cluster: this process keeps its metadata DB on the laptop's disk;"
-              + " apply it with kubectl, or use profile: Development here");
+          "profile Production requires a Kubernetes cluster: standalone mode stores its"
+              + " metadata DB on the local disk; apply the Warehouse with kubectl, or use "
+              + "profile: Development");
     } else {
       conditions.holds(
           ConditionType.READY,
           Reason.AS_SPECIFIED,
-          "this process, at "
+          "served by this process, at "
               + url
               + disabledSuffix()
               + (counts
                   ? WAREHOUSE_FIELDS
-                  : "; its specification has no effect, because another Warehouse configures this process"));
+                  : "; its specification has no effect, because another Warehouse configures this"
+                      + " process"));
     }
     return new WarehouseStatus(
         conditions.toList(),

@@ -14,17 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works through resources that wait to be made true, what is named before what names it, one at a
- * time. What failed for a cause that may pass is tried again with a growing, jittered pause; what
- * failed is also tried again when another resource becomes ready, because that may have been the
- * cause.
+ * Reconciles queued resources one at a time, dependencies first. Transient failures are retried
+ * with exponential backoff and jitter. Failed resources are also retried when another resource
+ * becomes ready, because it may have been a missing dependency.
  */
 public final class ReconcileLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
   private static final long FIRST_PAUSE_MILLIS = 500;
   private static final long LAST_PAUSE_MILLIS = 60_000;
 
-  /** The first queries after a restart go before a look at what was true when it ended. */
+  /**
+   * The delay before ready resources are reconciled again after a restart, so that the first
+   * queries take priority.
+   */
   private static final long LOOK_AGAIN_MILLIS = 5_000;
 
   /** How often the statuses of ready resources, such as row counts, are refreshed. */
@@ -46,7 +48,9 @@ public final class ReconcileLoop implements AutoCloseable {
     this.reconciler = reconciler;
   }
 
-  /** Takes up everything that is stored: at once what is not ready, a little later the rest. */
+  /**
+   * Enqueues all stored resources: those that are not ready immediately, the others after a delay.
+   */
   public void start() {
     for (StoredResource resource : store.list()) {
       if (resource.phase() == StoredResource.Phase.Ready) {
@@ -78,7 +82,7 @@ public final class ReconcileLoop implements AutoCloseable {
     }
   }
 
-  /** Asks for a resource to be made true soon. Asking twice before it happens is asking once. */
+  /** Enqueues a resource for reconciliation. Duplicate requests are coalesced. */
   public void enqueue(ResourceKey key) {
     synchronized (waiting) {
       waiting.add(key);
@@ -88,7 +92,10 @@ public final class ReconcileLoop implements AutoCloseable {
     }
   }
 
-  /** Whether it is being made true, or soon will be; everything is before the start. */
+  /**
+   * Returns whether a resource is queued or being reconciled. Always true before the loop has
+   * started.
+   */
   public boolean isWaiting(ResourceKey key) {
     synchronized (waiting) {
       return !started || key.equals(current) || waiting.contains(key);
@@ -116,7 +123,7 @@ public final class ReconcileLoop implements AutoCloseable {
           reconciler.reconcile(
               resource, interim -> store.putStatus(key, resource.generation(), interim));
       if (worker.isShutdown()) {
-        // What failed may have failed because the process is stopping.
+        // Discard the result: a failure may have been caused by the shutdown.
         return;
       }
       store.putStatus(key, resource.generation(), result.status());

@@ -1,16 +1,16 @@
 package dev.weir.server.resources;
 
 /**
- * What a resource is called.
+ * The identity of a resource.
  *
- * @param kind as in YAML, {@code Dashboard}
- * @param namespace {@code default} where the YAML names none
- * @param name unique in kind and namespace
+ * @param kind the kind as written in YAML, such as {@code Dashboard}
+ * @param namespace the namespace; {@code default} if the YAML specifies none
+ * @param name the name, unique within the kind and namespace
  */
 public record ResourceKey(String kind, String namespace, String name)
     implements Comparable<ResourceKey> {
 
-  /** By kind, then namespace, then name. */
+  /** Orders by kind, then namespace, then name. */
   @Override
   public int compareTo(ResourceKey other) {
     int byKind = kind.compareTo(other.kind);

@@ -4,37 +4,38 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Makes one stored resource true. Called by one thread at a time. */
+/** Reconciles stored resources. Called by one thread at a time. */
 public interface ResourceReconciler {
 
   /**
-   * One attempt.
+   * Makes one reconciliation attempt.
    *
-   * @param resource as it is wanted
-   * @param interim told of a status in between, while something takes long
-   * @return the status afterwards, its {@code Ready} condition about this generation
+   * @param resource the desired state
+   * @param interim receives intermediate statuses during slow operations
+   * @return the resulting status, whose {@code Ready} condition refers to this generation
    */
   Result reconcile(StoredResource resource, Consumer<JsonNode> interim);
 
   /**
-   * The current status of a ready resource, found without a write; empty to keep the stored one.
+   * Returns the current status of a ready resource without modifying anything, or empty to keep the
+   * stored status.
    */
   default Optional<JsonNode> refresh(StoredResource resource) {
     return Optional.empty();
   }
 
   /**
-   * Undoes what the resource made, as far as its deletion policy says.
+   * Deletes the objects that the resource created, subject to its deletion policy.
    *
-   * @return what happened, for a person
+   * @return a human-readable description of the outcome
    */
   String delete(StoredResource resource);
 
   /**
-   * The end of an attempt.
+   * The result of a reconciliation attempt.
    *
-   * @param status replaces the stored one
-   * @param retry the cause may go away by itself, so it is tried again later
+   * @param status replaces the stored status
+   * @param retry whether the failure may be transient and should be retried
    */
   record Result(JsonNode status, boolean retry) {}
 }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The laptop's stand-in for the API server's storage: one file a resource, written atomically, all
- * held in memory. Thread-safe.
+ * The standalone replacement for the API server's storage. Each resource is a file that is written
+ * atomically, and all resources are cached in memory. Thread-safe.
  */
 public final class ResourceStore {
   private static final int RESOURCES_MAX = 10_000;
@@ -44,7 +44,7 @@ public final class ResourceStore {
   private final Path folder;
   private final Map<ResourceKey, StoredResource> resources = new TreeMap<>();
 
-  /** Loads what is in {@code folder}, which is created when it is not there. */
+  /** Loads the resources in {@code folder}, creating the directory if necessary. */
   public ResourceStore(Path folder) {
     this.folder = folder;
     try {
@@ -68,9 +68,9 @@ public final class ResourceStore {
   }
 
   /**
-   * Stores a document whose metadata has name and namespace; its own status is ignored.
+   * Stores a document whose metadata has a name and namespace. The document's status is ignored.
    *
-   * @param source the file that it came from, or null
+   * @param source the file that the document was read from, or null
    */
   public synchronized Outcome put(JsonNode given, @Nullable String source) {
     JsonNode document = asReadBack(given);
@@ -79,8 +79,8 @@ public final class ResourceStore {
     if (old == null && resources.size() >= RESOURCES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "There are " + RESOURCES_MAX + " resources, the most that one folder holds.",
-          "Delete some, or use a cluster.");
+          "A data directory can hold at most " + RESOURCES_MAX + " resources.",
+          "Delete unused resources, or run Weir on Kubernetes.");
     }
     boolean sameSpec = old != null && old.document().path("spec").equals(document.path("spec"));
     if (sameSpec && java.util.Objects.equals(old.source(), source)) {
@@ -109,7 +109,7 @@ public final class ResourceStore {
     return old == null ? Outcome.created : sameSpec ? Outcome.unchanged : Outcome.configured;
   }
 
-  /** Replaces the status, unless the resource is gone or has moved on to another generation. */
+  /** Replaces the status, unless the resource was deleted or its generation has changed. */
   public synchronized void putStatus(ResourceKey key, long generation, JsonNode given) {
     JsonNode status = asReadBack(given);
     StoredResource current = resources.get(key);
@@ -120,17 +120,15 @@ public final class ResourceStore {
     }
   }
 
-  /** The resource of that name. */
   public synchronized Optional<StoredResource> find(ResourceKey key) {
     return Optional.ofNullable(resources.get(key));
   }
 
-  /** All resources, sorted by key. */
+  /** Returns all resources, sorted by key. */
   public synchronized List<StoredResource> list() {
     return List.copyOf(resources.values());
   }
 
-  /** Forgets a resource. */
   public synchronized void delete(ResourceKey key) {
     try {
       Files.deleteIfExists(file(key));
@@ -141,8 +139,8 @@ public final class ResourceStore {
   }
 
   /**
-   * Keeps what a restart would read back, so that comparisons give the same answer before and after
-   * one.
+   * Writes a resource and caches its reparsed form, so that comparisons give the same result before
+   * and after a restart.
    */
   private void save(StoredResource resource) {
     try {
@@ -153,17 +151,20 @@ public final class ResourceStore {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "Cannot store " + resource.key() + ": " + e.getMessage(),
-          "See ./weir doctor.",
+          "Run ./weir doctor to check the data directory.",
           e);
     }
   }
 
-  /** A number that fits is read back as an int, and no int equals a long. */
+  /**
+   * Normalizes a tree by reparsing it. Small numbers are parsed as ints, and an int node never
+   * equals a long node.
+   */
   private JsonNode asReadBack(JsonNode given) {
     try {
       return json.readTree(json.writeValueAsString(given));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e); // a tree can always be written
+      throw new IllegalStateException(e); // serializing a tree cannot fail
     }
   }
 

@@ -9,7 +9,7 @@ import dev.weir.crds.table.LoadLocation;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the file that a Table's {@code load} names onto this machine. */
+/** Resolves the source in a Table's {@code load} to a local file, downloading it if necessary. */
 public final class SourceFiles implements LoadFiles {
   private final NpmFiles npm;
 
@@ -32,7 +32,9 @@ public final class SourceFiles implements LoadFiles {
     if (resourceFile == null) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "The source " + path + " is relative to the resource's file, and there is none.",
+          "The source "
+              + path
+              + " is a relative path, but the resource was not applied from a file.",
           "Apply the Table from a file with ./weir apply -f.");
     }
     return Path.of(resourceFile).resolveSibling(path);

@@ -21,9 +21,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the settings of the applied Warehouse and ComputeClusters in meta, as the operator does.
- * One process is one warehouse: of several Warehouses, and of ComputeClusters with the same name,
- * the first in the order of their keys counts. Thread-safe.
+ * Stores the settings of the applied Warehouse and ComputeClusters in meta, as the operator does. A
+ * process serves one warehouse: among several Warehouses, or ComputeClusters with the same name,
+ * the first in key order takes effect. Thread-safe.
  */
 final class StandaloneSettings {
   private static final String DEFAULT_CLUSTER = "default";
@@ -42,9 +42,9 @@ final class StandaloneSettings {
   }
 
   /**
-   * Stores the settings and returns when they are in force.
+   * Stores the settings and returns once they are in effect.
    *
-   * @return the UIDs of the resources whose settings count
+   * @return the UIDs of the resources whose settings are in effect
    * @throws WeirException if meta is unavailable
    */
   synchronized Set<String> publish() {
@@ -88,7 +88,10 @@ final class StandaloneSettings {
     }
   }
 
-  /** Resources stored by earlier releases have no creation time, and ran on cluster "default". */
+  /**
+   * Prefers a cluster named "default" if the Warehouse specifies none: resources stored by earlier
+   * releases have no creation time and ran on that cluster.
+   */
   private static WarehouseSettings settings(
       @Nullable Warehouse warehouse, Map<String, ComputeCluster> clusters) {
     WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, clusters.values());
@@ -106,7 +109,10 @@ final class StandaloneSettings {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(
-          ErrorCode.UNAVAILABLE, "the process is stopping", "Try again after it has started.", e);
+          ErrorCode.UNAVAILABLE,
+          "the process is stopping",
+          "Try again after the server has restarted.",
+          e);
     }
   }
 

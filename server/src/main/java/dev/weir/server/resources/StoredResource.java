@@ -7,17 +7,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource as the laptop keeps it: the document, with the metadata that an API server would fill
- * in. Treated as immutable.
+ * A resource as stored in standalone mode, including the metadata that an API server would add.
+ * Treated as immutable.
  *
- * @param document apiVersion, kind, metadata (name, namespace, uid, generation), spec, status
- * @param source the file that it was applied from, against which its relative paths are read; null
- *     when there was none
+ * @param document apiVersion, kind, metadata (name, namespace, uid, generation), spec and status
+ * @param source the file that the resource was applied from, against which relative paths are
+ *     resolved; null if none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record StoredResource(JsonNode document, @Nullable String source) {
 
-  /** What it is called. */
   public ResourceKey key() {
     return new ResourceKey(
         document.path("kind").asText(),
@@ -25,12 +24,12 @@ public record StoredResource(JsonNode document, @Nullable String source) {
         document.path("metadata").path("name").asText());
   }
 
-  /** Grows by one with each change of the specification. */
+  /** Returns the generation, which is incremented on each spec change. */
   public long generation() {
     return document.path("metadata").path("generation").asLong();
   }
 
-  /** The {@code Ready} condition, or a missing node before the first reconcile. */
+  /** Returns the {@code Ready} condition, or a missing node before the first reconciliation. */
   public JsonNode ready() {
     for (JsonNode condition : document.path("status").path("conditions")) {
       if (condition.path("type").asText().equals("Ready")) {
@@ -41,8 +40,8 @@ public record StoredResource(JsonNode document, @Nullable String source) {
   }
 
   /**
-   * {@code Ready}, {@code Failed}, or {@code Pending} while the current generation was not
-   * reconciled to an end.
+   * Returns {@code Ready} or {@code Failed}, or {@code Pending} until reconciliation of the current
+   * generation has finished.
    */
   public Phase phase() {
     JsonNode ready = ready();
@@ -54,14 +53,14 @@ public record StoredResource(JsonNode document, @Nullable String source) {
     return ready.path("status").asText().equals("True") ? Phase.Ready : Phase.Failed;
   }
 
-  /** The same resource with another status. */
+  /** Returns a copy with a different status. */
   public StoredResource withStatus(JsonNode status) {
     ObjectNode copy = document.deepCopy();
     copy.set("status", status);
     return new StoredResource(copy, source);
   }
 
-  /** What a person is told. */
+  /** The summary state shown to users. */
   public enum Phase {
     Pending,
     Ready,

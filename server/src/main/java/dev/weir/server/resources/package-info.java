@@ -1,4 +1,4 @@
-/** Stored resources and the loop that makes them true. */
+/** Resource storage and the reconciliation loop of standalone mode. */
 @NullMarked
 package dev.weir.server.resources;
 

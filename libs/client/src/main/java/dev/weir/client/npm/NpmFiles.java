@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Files of npm packages, kept outside of the clone, because the examples' real data is published
- * there. They are fetched through the machine's own npm, which knows proxies and passwords, or
- * where there is none from the registry that npm would ask. Thread-safe.
+ * Downloads files of npm packages, where the example data sets are published, and caches them
+ * outside the repository. Uses the host's npm, which is configured with proxies and credentials, or
+ * else downloads directly from the registry that npm would use. Thread-safe.
  */
 public final class NpmFiles {
   private static final Pattern URI =
@@ -29,7 +29,7 @@ public final class NpmFiles {
   private final NpmSettings settings;
 
   /**
-   * @param cache folder that survives the data folder; created when it is needed
+   * @param cache a directory that outlives the data directory; created on demand
    */
   public NpmFiles(Path cache) {
     this(cache, new NpmSettings(System.getenv()));
@@ -40,7 +40,7 @@ public final class NpmFiles {
     this.settings = settings;
   }
 
-  /** The folder that is used when nothing else is said: {@code $XDG_CACHE_HOME/weir/npm}. */
+  /** Returns the default cache directory, {@code $XDG_CACHE_HOME/weir/npm}. */
   public static Path defaultCache() {
     String xdg = System.getenv("XDG_CACHE_HOME");
     Path base =
@@ -50,16 +50,16 @@ public final class NpmFiles {
     return base.resolve("weir").resolve("npm");
   }
 
-  /** Whether {@code source} names a file of a package. */
+  /** Returns whether {@code source} refers to a file in an npm package. */
   public static boolean isNpm(String source) {
     return source.startsWith("npm:");
   }
 
   /**
-   * The local copy of {@code npm:PACKAGE@VERSION/PATH}.
+   * Returns the local copy of {@code npm:PACKAGE@VERSION/PATH}, downloading it if necessary.
    *
-   * @throws WeirException BAD_REQUEST for another form; BAD_INPUT_FILE when the package has no such
-   *     file; UNAVAILABLE when the registry cannot be reached
+   * @throws WeirException BAD_REQUEST if the source is malformed; BAD_INPUT_FILE if the package has
+   *     no such file; UNAVAILABLE if the registry is unreachable
    */
   public synchronized Path fetch(String source) {
     Matcher parts = URI.matcher(source);
@@ -85,7 +85,7 @@ public final class NpmFiles {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "The package " + folderName + " has no file " + parts.group("path") + ".",
-          "See what it has in " + installed + ".");
+          "Check the package's files in " + installed + ".");
     }
     return file;
   }
@@ -114,7 +114,8 @@ public final class NpmFiles {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
           "Cannot fetch the npm package " + packageAndVersion + ": " + e.getMessage(),
-          "tar must be on the PATH, and npm, if it is there, must reach its registry: try npm pack "
+          "Check that tar is on the PATH and, if npm is installed, that it can reach "
+              + "its registry: npm pack "
               + packageAndVersion
               + ".",
           e);
@@ -132,7 +133,7 @@ public final class NpmFiles {
     try {
       if (!process.waitFor(FETCH_SECONDS_MAX, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IOException(command.getFirst() + " took longer than " + FETCH_SECONDS_MAX + " s");
+        throw new IOException(command.getFirst() + " timed out after " + FETCH_SECONDS_MAX + " s");
       }
     } catch (InterruptedException e) {
       process.destroyForcibly();

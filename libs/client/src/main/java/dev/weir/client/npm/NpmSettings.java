@@ -15,17 +15,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What this machine tells npm, for when npm is not there to ask. The order is npm's own: variables,
- * then the user's {@code .npmrc}, then the machine's; see its pages "config" and "npmrc".
+ * Reads the host's npm configuration without running npm. Uses npm's order of precedence:
+ * environment variables, the user's {@code .npmrc}, then the system's; see "config" and "npmrc" in
+ * the npm documentation.
  *
- * @param environment of the process
+ * @param environment the process environment
  */
 record NpmSettings(Map<String, String> environment) {
   private static final URI PUBLIC_REGISTRY = URI.create("https://registry.npmjs.org/");
   private static final List<Path> OF_MACHINE =
       List.of(Path.of("/usr/local/etc/npmrc"), Path.of("/etc/npmrc"));
 
-  /** Whether npm can be started. */
+  /** Returns whether npm and Node.js are on the PATH. */
   boolean hasNpm() {
     return Stream.of("npm", "node")
         .allMatch(
@@ -34,7 +35,7 @@ record NpmSettings(Map<String, String> environment) {
                     .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));
   }
 
-  /** The registry of a package, which may have one for its scope. */
+  /** Returns the registry for a package, preferring the registry configured for its scope. */
   URI registry(String packageName) {
     Stream<String> keys =
         packageName.startsWith("@")
@@ -53,8 +54,8 @@ record NpmSettings(Map<String, String> environment) {
     } catch (URISyntaxException e) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "npm's setting registry is " + configured + ", which is no address.",
-          "Write it out in ~/.npmrc: registry=https://registry.example.com/",
+          "The npm registry setting " + configured + " is not a valid URL.",
+          "Set a literal URL in ~/.npmrc: registry=https://registry.example.com/",
           e);
     }
   }
@@ -76,7 +77,7 @@ record NpmSettings(Map<String, String> environment) {
     return Stream.concat(Stream.of(user), OF_MACHINE.stream());
   }
 
-  /** Variables of npm may be written in capitals. */
+  /** Looks up an npm environment variable, ignoring case as npm does. */
   private Optional<String> variable(String name) {
     return environment.entrySet().stream()
         .filter(entry -> entry.getKey().toLowerCase(Locale.ROOT).equals(name))
