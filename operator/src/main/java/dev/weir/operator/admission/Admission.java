@@ -16,16 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers for the webhook. It never stands in the way: what cannot be found out in time passes with
- * a warning, as a reconcile will find it out. Thread-safe.
+ * Reviews admission requests for the webhook. Fails open: a resource that cannot be validated in
+ * time is admitted with a warning, and reconciliation validates it later. Thread-safe.
  */
 public final class Admission implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
-  /** Of one check: the API server waits for five seconds. */
+  /** The timeout of one check. The API server waits five seconds. */
   private static final Duration LIMIT = Duration.ofSeconds(4);
 
-  /** In which kind requests for unknown kinds are counted. */
+  /** The metric label for requests of unknown kinds. */
   private static final String OTHER = "other";
 
   private final Function<AdmissionRequest, Verdict> checks;
@@ -33,13 +33,13 @@ public final class Admission implements AutoCloseable {
   private final Duration limit;
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
 
-  /** Counts in {@code metrics}. */
+  /** Creates a reviewer that counts its outcomes in {@code metrics}. */
   public Admission(SpecificationChecks checks, OperatorMetrics metrics) {
     this(checks::check, metrics, LIMIT);
   }
 
   /**
-   * @param limit of one check; less than the API server waits
+   * @param limit the timeout of one check; shorter than the API server's timeout
    */
   Admission(Function<AdmissionRequest, Verdict> checks, OperatorMetrics metrics, Duration limit) {
     this.checks = checks;
@@ -47,7 +47,7 @@ public final class Admission implements AutoCloseable {
     this.limit = limit;
   }
 
-  /** The answer to a request. Takes no longer than the limit. */
+  /** Returns the response to a request within the timeout. */
   ObjectNode answer(AdmissionRequest request) {
     Verdict verdict = request.isAboutSpecification() ? check(request) : Verdict.ALLOWED;
     metrics.admitted(
@@ -61,20 +61,20 @@ public final class Admission implements AutoCloseable {
     try {
       return check.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      return Verdict.unchecked("it takes longer than " + limit.toSeconds() + " seconds");
+      return Verdict.unchecked("validation timed out after " + limit.toSeconds() + " seconds");
     } catch (ExecutionException e) {
       Exception failure = e.getCause() instanceof Exception cause ? cause : e;
-      LOG.warn("not checked kind={} error={}", request.kind(), failure.toString());
+      LOG.warn("admission check failed kind={} error={}", request.kind(), failure.toString());
       return Verdict.unchecked(Failures.text(failure));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Verdict.unchecked("the operator stops");
+      return Verdict.unchecked("the operator is stopping");
     } finally {
       check.cancel(true);
     }
   }
 
-  /** Gives up checks that run. */
+  /** Cancels running checks. */
   @Override
   public void close() {
     workers.shutdownNow();

@@ -3,12 +3,12 @@ package dev.weir.operator.admission;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** What the API server is answered. Pure. */
+/** Builds the AdmissionReview response for the API server. Stateless. */
 final class AdmissionAnswer {
   static final String API_VERSION = "admission.k8s.io/v1";
   static final String KIND = "AdmissionReview";
 
-  /** Longer warnings may be cut by the API server, in the middle of a letter. */
+  /** The API server may truncate longer warnings, possibly in the middle of a character. */
   static final int WARNING_CHARS_MAX = 250;
 
   private static final int UNPROCESSABLE = 422;
@@ -33,7 +33,7 @@ final class AdmissionAnswer {
     return review;
   }
 
-  /** A warning is a header of HTTP: one line. */
+  /** Flattens and truncates a message, because a warning is sent as a single-line HTTP header. */
   private static String warning(String message) {
     String line = message.replaceAll("\\s*\\R\\s*", "; ").replaceAll("\\p{Cntrl}", " ");
     if (line.length() <= WARNING_CHARS_MAX) {

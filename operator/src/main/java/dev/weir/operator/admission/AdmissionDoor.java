@@ -28,20 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the API server asks, over TLS. The API server does not say who it is; whoever knows the
- * secret path is taken for it, so that nobody else learns names of tables from hints. Thread-safe.
+ * The HTTPS server of the admission webhook. The API server does not authenticate itself, so
+ * knowledge of a secret path serves as authentication; this keeps other clients from learning table
+ * names from hints. Thread-safe.
  */
 public final class AdmissionDoor implements AutoCloseable {
-  /** Bytes of one request: a resource as it is and as it would be. */
+  /** The maximum size of a request, which contains both the old and the new resource. */
   static final int BODY_BYTES_MAX = 3 * 1024 * 1024;
 
-  /** Bytes of all requests that are in work. */
+  /** The maximum total size of all requests in progress. */
   static final int ALL_BYTES_MAX = 4 * BODY_BYTES_MAX;
 
-  /** What a request counts for at the least, so that there are no more than 192 at once. */
+  /** The minimum size charged per request, which limits concurrency to 192 requests. */
   static final int REQUEST_BYTES_MIN = 64 * 1024;
 
-  /** Until the body of a request must be here. */
+  /** The timeout for reading a request body. */
   private static final Duration BODY_LIMIT = Duration.ofSeconds(4);
 
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionDoor.class);
@@ -57,7 +58,7 @@ public final class AdmissionDoor implements AutoCloseable {
   private boolean open;
 
   /**
-   * Takes the port; answers nobody before {@link #use}.
+   * Binds the port. No request is served until {@link #use} is called.
    *
    * @throws WeirException PORT_IN_USE
    */
@@ -74,7 +75,7 @@ public final class AdmissionDoor implements AutoCloseable {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
           "cannot listen for the webhook on " + address + ": " + e.getMessage(),
-          "free the port, or set another one",
+          "free the port or configure another one",
           e);
     }
     server.setHttpsConfigurator(new HttpsConfigurator(key.context()));
@@ -82,7 +83,7 @@ public final class AdmissionDoor implements AutoCloseable {
     server.createContext("/", this::handle);
   }
 
-  /** Shows that certificate and answers on that path from now on. */
+  /** Sets the serving certificate and the secret path, and starts the server on the first call. */
   public synchronized void use(Credential serving, String secretPath) {
     key.use(serving);
     path = secretPath;
@@ -104,7 +105,7 @@ public final class AdmissionDoor implements AutoCloseable {
     } catch (IOException e) {
       LOG.debug("connection lost", e);
     } catch (RuntimeException e) {
-      LOG.error("a review failed", e); // The API server goes on without.
+      LOG.error("admission review failed", e); // The API server admits the resource unvalidated.
     }
   }
 
@@ -121,7 +122,7 @@ public final class AdmissionDoor implements AutoCloseable {
     }
     int share = (int) Math.max(length < 0 ? BODY_BYTES_MAX : length, REQUEST_BYTES_MIN);
     if (!bytes.tryAcquire(share)) {
-      LOG.warn("too many reviews at once");
+      LOG.warn("too many concurrent admission reviews");
       refuse(exchange, 503);
       return;
     }
@@ -133,8 +134,9 @@ public final class AdmissionDoor implements AutoCloseable {
   }
 
   /**
-   * Answers without a body. Reads the request first as far as the server would afterwards: of
-   * connections that were answered before, one in a thousand hung until the server closed it.
+   * Responds with a status and no body. Drains the request first, as the server would otherwise do
+   * afterwards: when the response was sent first, one connection in a thousand hung until the
+   * server closed it.
    */
   private static void refuse(HttpExchange exchange, int status) throws IOException {
     exchange.getRequestBody().close();
@@ -143,7 +145,7 @@ public final class AdmissionDoor implements AutoCloseable {
 
   private static long length(HttpExchange exchange) {
     String given = exchange.getRequestHeaders().getFirst("Content-Length");
-    return given == null ? -1 : Long.parseLong(given.strip()); // the server has read it, too
+    return given == null ? -1 : Long.parseLong(given.strip()); // already validated by the server
   }
 
   private void review(HttpExchange exchange) throws IOException {
@@ -163,17 +165,17 @@ public final class AdmissionDoor implements AutoCloseable {
     exchange.getResponseBody().write(answer);
   }
 
-  /** One byte more than is allowed at the most. Who is slow is cut off. */
+  /** Reads the body, up to one byte over the size limit. Fails if the client is too slow. */
   private byte[] body(HttpExchange exchange) throws IOException {
     Future<byte[]> body =
         workers.submit(() -> exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1));
     try {
       return body.get(bodyLimit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      throw new IOException("the request did not arrive", e);
+      throw new IOException("cannot read the request body", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("the operator stops", e);
+      throw new IOException("the operator is stopping", e);
     } finally {
       body.cancel(true);
     }
@@ -187,7 +189,7 @@ public final class AdmissionDoor implements AutoCloseable {
     }
   }
 
-  /** Gives up what is not answered yet. */
+  /** Stops the server and abandons pending requests. */
   @Override
   public void close() {
     server.stop(0);

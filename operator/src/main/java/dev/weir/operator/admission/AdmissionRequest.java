@@ -9,18 +9,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the API server asks of a webhook, as far as it matters here. Pure.
+ * The fields of an AdmissionReview request that the webhook uses.
  *
- * @param uid by which the answer is known
- * @param kind of the resource; null for one that is not Weir's
- * @param subresource empty for the resource itself
- * @param object as it would be stored; missing when it is to be deleted
- * @param old as it is stored; null when it is to be created
+ * @param uid the request ID, which the response must repeat
+ * @param kind the resource kind; null if it is not a Weir kind
+ * @param subresource the subresource; empty for the resource itself
+ * @param object the resource as it would be stored; missing for a deletion
+ * @param old the stored resource; null for a creation
  */
 record AdmissionRequest(
     String uid, @Nullable Kind kind, String subresource, JsonNode object, @Nullable JsonNode old) {
 
-  /** Empty when it is no request of this version. */
+  /** Parses a review. Empty if it is not a request of the supported API version. */
   static Optional<AdmissionRequest> of(@Nullable JsonNode review) {
     if (review == null
         || !review.path("apiVersion").asText().equals(AdmissionAnswer.API_VERSION)
@@ -49,8 +49,8 @@ record AdmissionRequest(
   }
 
   /**
-   * Whether it is about a specification that is to be made true. One that does not change passes
-   * whatever is in it: finalizers and labels of a broken resource must be free to change.
+   * Returns whether the request creates or changes a spec. An unchanged spec is always admitted, so
+   * that the finalizers and labels of an invalid resource can still be changed.
    */
   boolean isAboutSpecification() {
     return kind != null

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a reconcile would say of a resource that is not stored yet. It asks the same classes, and
- * writes nothing. Thread-safe.
+ * Validates a resource before it is stored, using the same classes as the reconcilers. Writes
+ * nothing. Thread-safe.
  */
 public final class SpecificationChecks {
   private final ContentPipeline content;
@@ -27,8 +27,8 @@ public final class SpecificationChecks {
   private final InstantSource clock;
 
   /**
-   * @param client finds what resources name
-   * @param watched namespaces whose resources are made true; empty: all
+   * @param client resolves references between resources
+   * @param watched the namespaces that this operator reconciles; empty for all
    */
   public SpecificationChecks(
       ContentPipeline content, KubernetesClient client, Set<String> watched, InstantSource clock) {
@@ -38,7 +38,10 @@ public final class SpecificationChecks {
     this.clock = clock;
   }
 
-  /** Asks the Warehouse where only that knows; fails as clients do. */
+  /**
+   * Validates a request, calling the Warehouse for checks that need its data. Client exceptions
+   * propagate.
+   */
   Verdict check(AdmissionRequest request) {
     if (request.kind() == null) {
       return Verdict.ALLOWED;
@@ -46,11 +49,11 @@ public final class SpecificationChecks {
     Optional<? extends WeirResource<?, ?>> read =
         ResourceWriter.fromTree(request.kind().type(), request.object());
     if (read.isEmpty() || read.get().getMetadata().getName() == null) {
-      return Verdict.unchecked("the resource cannot be read");
+      return Verdict.unchecked("the resource cannot be parsed");
     }
     WeirResource<?, ?> resource = read.get();
     if (!watched.isEmpty() && !watched.contains(resource.namespaceOrDefault())) {
-      return Verdict.ALLOWED; // another operator's
+      return Verdict.ALLOWED; // another operator manages this namespace
     }
     return check(resource, request.object()).with(UnimplementedField.warnings(resource));
   }
@@ -63,7 +66,7 @@ public final class SpecificationChecks {
           ComputeProblems.find(cluster, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
       default -> {
         Applied applied = content(resource, object);
-        // The warnings already report the fields that block it.
+        // The warnings already report the unimplemented fields that block the resource.
         boolean blocked =
             applied.hasReason(Reason.NOT_YET_SUPPORTED)
                 && UnimplementedField.blocking(resource).isPresent();

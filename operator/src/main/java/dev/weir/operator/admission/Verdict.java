@@ -11,17 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the webhook says of a resource. Pure.
+ * The webhook's decision on a resource. Immutable.
  *
- * @param outcome what becomes of the request
- * @param message for whoever made it; empty when there is nothing to say
- * @param warnings about unimplemented fields, each shown on its own line
+ * @param outcome whether the request is admitted
+ * @param message the message for the user; may be empty
+ * @param warnings the warnings about unimplemented fields, each shown on its own line
  */
 public record Verdict(Outcome outcome, String message, List<String> warnings) {
-  /** Nothing speaks against it. */
+  /** Admits the resource without a message. */
   public static final Verdict ALLOWED = new Verdict(Outcome.ALLOWED, "");
 
-  /** Why nothing could be found out about a specification. */
+  /** The condition reasons that mean a spec could not be validated. */
   private static final Set<String> UNKNOWN =
       Stream.of(
               Reason.REFERENCE_NOT_FOUND,
@@ -33,43 +33,43 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
           .map(Reason::text)
           .collect(Collectors.toUnmodifiableSet());
 
-  /** What becomes of a request. */
+  /** The outcome of an admission request. */
   public enum Outcome {
-    /** It was checked and may pass; a message is a warning. */
+    /** Validated and admitted. A message is returned as a warning. */
     ALLOWED,
-    /** It passes, as it could not be checked; the message says why. */
+    /** Admitted without validation. The message explains why. */
     UNCHECKED,
-    /** It does not pass. */
+    /** Denied. */
     REFUSED
   }
 
-  /** Copies the list. */
   public Verdict {
     warnings = List.copyOf(warnings);
   }
 
-  /** Without warnings. */
+  /** Creates a verdict without warnings. */
   public Verdict(Outcome outcome, String message) {
     this(outcome, message, List.of());
   }
 
-  /** The same verdict with those warnings. */
+  /** Returns a copy with the given warnings. */
   Verdict with(List<String> unimplemented) {
     return new Verdict(outcome, message, unimplemented);
   }
 
-  /** It does not pass, in the words that condition {@code Accepted} would have. */
+  /** Denies the request with the message that the {@code Accepted} condition would have. */
   public static Verdict refused(String message) {
     return new Verdict(Outcome.REFUSED, message);
   }
 
-  /** It passes unseen. */
+  /** Admits the request without validation. */
   public static Verdict unchecked(String why) {
     return new Verdict(
-        Outcome.UNCHECKED, "not checked now; it will be when it is made true: " + why);
+        Outcome.UNCHECKED,
+        "not validated yet; the operator validates it during reconciliation: " + why);
   }
 
-  /** What a reconcile would come to. */
+  /** Derives the verdict from the result of a dry-run reconciliation. */
   public static Verdict of(Applied applied) {
     Optional<Condition> accepted = failed(applied, ConditionType.ACCEPTED);
     if (accepted.isPresent()) {

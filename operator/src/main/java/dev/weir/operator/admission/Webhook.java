@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The webhook of one operator: its door, and a look every minute whether its certificate is to be
- * renewed or another operator has done so. Every operator answers, whether it leads or not. Started
- * once, stopped once.
+ * The admission webhook of an operator replica. Runs the server and checks every minute whether the
+ * certificate is due for renewal or another replica has renewed it. Every replica serves requests,
+ * not only the leader. Cannot be restarted.
  */
 public final class Webhook implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMinutes(1);
@@ -36,11 +36,11 @@ public final class Webhook implements AutoCloseable {
           Thread.ofPlatform().name("webhook-certificate").daemon().factory());
 
   /**
-   * Takes the port.
+   * Binds the port.
    *
-   * @param namespace of the operator
-   * @param client which the caller closes after this
-   * @param admission which this closes
+   * @param namespace the operator's namespace
+   * @param client closed by the caller after this webhook
+   * @param admission closed by this webhook
    * @throws dev.weir.contracts.error.WeirException PORT_IN_USE
    */
   public Webhook(
@@ -53,7 +53,7 @@ public final class Webhook implements AutoCloseable {
   }
 
   /**
-   * @param period after which it is looked again whether something is to be renewed
+   * @param period the interval between certificate renewal checks
    */
   Webhook(
       WebhookConfig config,
@@ -79,13 +79,15 @@ public final class Webhook implements AutoCloseable {
     return Set.of(service, service + ".cluster.local");
   }
 
-  /** As certificates write it: addresses in full. */
+  /**
+   * Normalizes a host to the form used in certificates, in which IP addresses are fully expanded.
+   */
   private static String written(String host) {
     String plain = host.replaceAll("[\\[\\]]", "");
     return WebhookKeys.isAddress(plain) ? InetAddress.ofLiteral(plain).getHostAddress() : plain;
   }
 
-  /** Opens the door as soon as there is a certificate. Waits for nothing. */
+  /** Starts serving as soon as a certificate is available. Does not block. */
   public void start() {
     timer.execute(this::look);
   }
@@ -94,19 +96,20 @@ public final class Webhook implements AutoCloseable {
     Duration next = RETRY;
     try {
       WebhookKeys keys = secret.agree(hosts, clock.instant());
-      // Before it is shown: what is shown is trusted then.
+      // Publish the CA bundle before serving the certificate, so that the API server already trusts
+      // it.
       announcement.announce(keys);
       door.use(keys.serving(), keys.path());
       next = period;
     } catch (RuntimeException e) {
-      LOG.warn("webhook has no certificate yet, tried again error={}", e.toString());
+      LOG.warn("cannot set up the webhook certificate, retrying error={}", e.toString());
     }
     if (!timer.isShutdown()) {
       var unused = timer.schedule(this::look, next.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
-  /** The API server asks in vain from now on, and goes on without. */
+  /** Stops the webhook. The API server then admits resources without validating them. */
   @Override
   public void close() {
     timer.shutdownNow();

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the API server whom to trust and which path to ask. What is asked about, and everything
- * else of the configuration, is the installation's. Thread-safe.
+ * Publishes the webhook's CA bundle and secret path in its ValidatingWebhookConfiguration. The
+ * installation owns the rules and all other fields. Thread-safe.
  */
 final class WebhookAnnouncement {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookAnnouncement.class);
@@ -34,8 +34,9 @@ final class WebhookAnnouncement {
   private final @Nullable URI url;
 
   /**
-   * @param namespace of the operator, which is in the configuration's name
-   * @param url by which the API server reaches the door; null: by the operator's Service
+   * @param namespace the operator's namespace, which is part of the configuration's name
+   * @param url the URL at which the API server reaches the webhook; null to use the operator's
+   *     Service
    */
   WebhookAnnouncement(KubernetesClient client, String namespace, @Nullable URI url) {
     this.client = client;
@@ -43,13 +44,19 @@ final class WebhookAnnouncement {
     this.url = url;
   }
 
-  /** Writes what differs. Without a configuration nobody asks, and nothing is to be told. */
+  /**
+   * Patches the configuration if it differs. Only logs a warning if the configuration does not
+   * exist, since the webhook is then never called.
+   */
   void announce(WebhookKeys keys) {
     String name = WebhookObjects.configuration(namespace);
     ValidatingWebhookConfiguration stored =
         client.admissionRegistration().v1().validatingWebhookConfigurations().withName(name).get();
     if (stored == null) {
-      LOG.warn("no ValidatingWebhookConfiguration name={}: nothing is checked at apply", name);
+      LOG.warn(
+          "ValidatingWebhookConfiguration not found, resources are not validated on apply "
+              + "name={}",
+          name);
       return;
     }
     WebhookClientConfig wanted = wanted(keys);
@@ -73,7 +80,7 @@ final class WebhookAnnouncement {
                     .toList())
             .build();
     var unused = client.resource(patch).patch(APPLY, patch);
-    LOG.info("webhook announced configuration={}", name);
+    LOG.info("webhook configuration updated configuration={}", name);
   }
 
   private WebhookClientConfig wanted(WebhookKeys keys) {

@@ -23,12 +23,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything secret of the webhook, as all operators beside one another share it. Immutable; pure
- * but for chance.
+ * The webhook's secret material, shared by all operator replicas. Immutable; performs no I/O.
  *
- * @param trust authorities that the API server is told of
- * @param serving the door's certificate and key
- * @param path that only the API server knows, with a slash before it
+ * @param trust the CAs that are published to the API server
+ * @param serving the serving certificate and key
+ * @param path the secret request path, with a leading slash
  */
 record WebhookKeys(Trust trust, Credential serving, String path) {
   static final Duration AUTHORITY_LIFETIME = Duration.ofDays(730);
@@ -43,9 +42,9 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
   private static final int PATH_BYTES = 16;
 
   /**
-   * New ones.
+   * Generates new keys and a new path.
    *
-   * @param hosts names and addresses under which the door is reached
+   * @param hosts the DNS names and IP addresses of the webhook
    */
   static WebhookKeys fresh(Set<String> hosts, Instant now) {
     Trust trust = Trust.create(NAME, now, AUTHORITY_LIFETIME);
@@ -55,8 +54,8 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
   }
 
   /**
-   * Itself while nothing is to be renewed. A new authority signs nothing before it is known
-   * everywhere, unless there is no certificate that works.
+   * Returns renewed keys, or this instance if nothing is due. A new CA signs nothing until it has
+   * propagated, unless there is no valid certificate.
    */
   WebhookKeys next(Set<String> hosts, Instant now) {
     Trust then = trust.renewed(NAME, now, AUTHORITY_LIFETIME);
@@ -90,13 +89,13 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
     }
   }
 
-  /** The authorities as the API server is told of them. */
+  /** Returns the base64-encoded CA bundle for the webhook configuration. */
   String bundle() {
     return Base64.getEncoder()
         .encodeToString(Pem.write(trust.bundle()).getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** As a Secret keeps them. */
+  /** Encodes the keys as Secret data. */
   Map<String, String> toData() {
     Map<String, String> data = new TreeMap<>();
     data.put(AUTHORITIES, Pem.write(trust.bundle()));
@@ -110,7 +109,7 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
     return data;
   }
 
-  /** As they were kept; empty when somebody has made something else of it. */
+  /** Decodes Secret data. Empty if the data is missing or malformed. */
   static Optional<WebhookKeys> read(@Nullable Map<String, String> data) {
     try {
       List<X509Certificate> bundle = Pem.certificates(text(data, AUTHORITIES));

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Secret in which operators beside one another agree on the webhook's keys. Thread-safe. */
+/** The Secret through which operator replicas share the webhook's keys. Thread-safe. */
 final class WebhookSecret {
   static final String NAME = WebhookObjects.SECRET;
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookSecret.class);
 
-  /** So often another operator may have been faster. */
+  /** The maximum number of attempts when writes conflict with another replica. */
   private static final int ATTEMPTS_MAX = 10;
 
   private final KubernetesClient client;
@@ -35,10 +35,10 @@ final class WebhookSecret {
   }
 
   /**
-   * What is agreed on, made or renewed where that is due. What somebody else has broken is
+   * Returns the shared keys, creating or renewing them if necessary. Malformed Secret data is
    * replaced.
    *
-   * @param hosts under which the door is reached
+   * @param hosts the DNS names and IP addresses of the webhook
    */
   WebhookKeys agree(Set<String> hosts, Instant now) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -53,11 +53,11 @@ final class WebhookSecret {
     }
     throw new WeirException(
         ErrorCode.COMMIT_CONFLICT,
-        "Secret \"" + NAME + "\" is changed by others all the time",
-        "see who writes it; this is tried again");
+        "cannot update Secret \"" + NAME + "\": it keeps being modified concurrently",
+        "check which other client writes the Secret; the operator will retry");
   }
 
-  /** Whether nobody else was faster. */
+  /** Writes the Secret. Returns false on a conflict with another writer. */
   private boolean write(@Nullable Secret stored, WebhookKeys wanted) {
     try {
       if (stored == null) {
@@ -73,7 +73,7 @@ final class WebhookSecret {
                 .build();
         var unused = client.resource(fresh).create();
       } else {
-        // With the resourceVersion that was read.
+        // Keeps the resourceVersion that was read, for optimistic locking.
         Secret changed = new SecretBuilder(stored).withData(wanted.toData()).build();
         var unused = client.resource(changed).update();
       }

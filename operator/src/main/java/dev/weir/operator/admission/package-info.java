@@ -1,6 +1,7 @@
 /**
- * The webhook that says at {@code kubectl apply} what a reconcile would say later: a door for the
- * API server, its certificate, and the checks, which are those of the reconcilers.
+ * The validating admission webhook, which reports at {@code kubectl apply} the errors that
+ * reconciliation would report later. Contains its server, its certificate handling and the checks
+ * it shares with the reconcilers.
  */
 @NullMarked
 package dev.weir.operator.admission;

@@ -13,9 +13,10 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * Whether an object still is what was wanted. The API server adds defaults, so that an object is
- * never equal to what was applied: it must carry every wanted field, and the hash of what was last
- * applied, without which a field that is wanted no more would stay.
+ * Detects whether a live object has drifted from its desired state. The API server adds defaults,
+ * so the two are never equal. Instead, the live object must contain every desired field and the
+ * hash of the last applied state; without the hash, a field that is no longer desired would never
+ * be removed.
  */
 final class Drift {
   static final String HASH = "weir.dev/applied-hash";
@@ -25,7 +26,7 @@ final class Drift {
 
   private Drift() {}
 
-  /** The hash of all wanted fields, in hex. */
+  /** Returns the hex-encoded hash of all desired fields. */
   static String hash(HasMetadata wanted) {
     try {
       byte[] text =
@@ -33,11 +34,11 @@ final class Drift {
               .getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
     } catch (com.fasterxml.jackson.core.JsonProcessingException | NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // neither depends on the object
+      throw new IllegalStateException(e); // neither failure depends on the object
     }
   }
 
-  /** Whether {@code live} lacks something of {@code wanted}. */
+  /** Returns whether any field of {@code wanted} is missing or different in {@code live}. */
   static boolean between(HasMetadata wanted, HasMetadata live) {
     return !carries(JSON.valueToTree(live), JSON.valueToTree(wanted));
   }
@@ -65,7 +66,10 @@ final class Drift {
     return true;
   }
 
-  /** Text, a number in another type, or an amount that the API server writes its own way. */
+  /**
+   * Compares scalars as strings, so that numeric types do not matter, and then as quantities, which
+   * the API server normalizes.
+   */
   private static boolean sameText(String live, String wanted) {
     if (live.equals(wanted)) {
       return true;
@@ -78,7 +82,7 @@ final class Drift {
               .compareTo(Quantity.getAmountInBytes(new Quantity(wanted)))
           == 0;
     } catch (IllegalArgumentException e) {
-      return false; // one of them is no amount
+      return false; // at least one value is not a quantity
     }
   }
 }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events of resources, as {@code kubectl describe} shows them. One that cannot be written is no
- * failure: the status says the same. Thread-safe.
+ * Records Kubernetes events, which {@code kubectl describe} shows. A failed write is only logged,
+ * because the status carries the same information. Thread-safe.
  */
 public final class Events {
   private static final Logger LOG = LoggerFactory.getLogger(Events.class);
@@ -26,15 +26,15 @@ public final class Events {
   private final String instance;
 
   /**
-   * @param client which the caller closes
-   * @param instance name of the operator's pod
+   * @param client closed by the caller
+   * @param instance the name of the operator's pod
    */
   public Events(KubernetesClient client, String instance) {
     this.client = client;
     this.instance = instance;
   }
 
-  /** Whether somebody should look at it. */
+  /** The event type. A warning needs the user's attention. */
   public enum Type {
     NORMAL("Normal"),
     WARNING("Warning");
@@ -47,18 +47,18 @@ public final class Events {
   }
 
   /**
-   * Something was done, or found out.
+   * Records an event.
    *
-   * @param action what, in CamelCase
-   * @param reason why, in CamelCase
-   * @param note for people
+   * @param action the action taken, in CamelCase
+   * @param reason the reason for it, in CamelCase
+   * @param note a human-readable description
    */
   public void write(HasMetadata regarding, Type type, String action, String reason, String note) {
     try {
       var unused = client.resource(event(regarding, type, action, reason, note)).create();
     } catch (KubernetesClientException e) {
       LOG.warn(
-          "event reason={} namespace={} name={} was not written: {}",
+          "cannot write event reason={} namespace={} name={}: {}",
           reason,
           regarding.getMetadata().getNamespace(),
           regarding.getMetadata().getName(),

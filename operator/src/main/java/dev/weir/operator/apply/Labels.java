@@ -5,33 +5,35 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The labels by which the objects of one owner are known. Pure.
+ * The labels that identify the objects of one owner. Immutable.
  *
- * @param ownerKind kind of the custom resource that they are made for
- * @param owner its name
- * @param warehouse name of the Warehouse that it belongs to, itself included
+ * @param ownerKind the kind of the owning custom resource
+ * @param owner the name of the owning custom resource
+ * @param warehouse the name of the Warehouse that the owner is or belongs to
  */
 public record Labels(String ownerKind, String owner, String warehouse) {
-  /** Who writes the objects; also the name under which fields are owned. */
+  /**
+   * The operator's name, used as the managed-by value and as the server-side apply field manager.
+   */
   public static final String OPERATOR = "weir-operator";
 
-  /** Who keeps an object. */
+  /** The label that names the tool managing an object. */
   public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
-  /** Which part of Weir: {@code meta}, {@code gateway}, … */
+  /** The label that names the Weir component, such as {@code meta} or {@code gateway}. */
   public static final String COMPONENT = "app.kubernetes.io/component";
 
-  /** The Warehouse that a pod belongs to. */
+  /** The label that names the Warehouse that a pod belongs to. */
   public static final String WAREHOUSE = "weir.dev/warehouse";
 
-  /** Kind of the resource that an object is made for. */
+  /** The label that holds the kind of the owning resource. */
   public static final String OWNER_KIND = "weir.dev/owner-kind";
 
   private static final String NAME = "app.kubernetes.io/name";
   private static final String INSTANCE = "app.kubernetes.io/instance";
   private static final String WEIR = "weir";
 
-  /** Of every object of a part. */
+  /** Returns the labels for every object of a component. */
   public Map<String, String> of(String component) {
     Map<String, String> labels = new LinkedHashMap<>(selector(component));
     labels.put(MANAGED_BY, OPERATOR);
@@ -40,7 +42,10 @@ public record Labels(String ownerKind, String owner, String warehouse) {
     return labels;
   }
 
-  /** What selects the pods of a part; never changes, as workloads cannot take another selector. */
+  /**
+   * Returns the pod selector of a component. It must never change, because workload selectors are
+   * immutable.
+   */
   public Map<String, String> selector(String component) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put(NAME, WEIR);
@@ -49,7 +54,7 @@ public record Labels(String ownerKind, String owner, String warehouse) {
     return labels;
   }
 
-  /** What selects the pods of a part of any owner in the warehouse. */
+  /** Returns the selector for a component's pods across all owners in the warehouse. */
   public Map<String, String> ofWarehouse(String component) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put(WAREHOUSE, warehouse);
@@ -57,18 +62,21 @@ public record Labels(String ownerKind, String owner, String warehouse) {
     return labels;
   }
 
-  /** What a watch for objects of resources of that kind selects. */
+  /** Returns the label selector that watches the objects owned by resources of this kind. */
   public static String watch(String ownerKind) {
     return MANAGED_BY + "=" + OPERATOR + "," + OWNER_KIND + "=" + ownerKind;
   }
 
-  /** Name of the resource that a watched object is made for; empty when it does not say. */
+  /**
+   * Returns the name of the resource that owns a watched object, or an empty string if the label is
+   * absent.
+   */
   public static String ownerOf(HasMetadata object) {
     Map<String, String> labels = object.getMetadata().getLabels();
     return labels == null ? "" : labels.getOrDefault(INSTANCE, "");
   }
 
-  /** Whether an object is one of this owner's. */
+  /** Returns whether an object belongs to this owner. */
   public boolean has(HasMetadata object) {
     Map<String, String> labels = object.getMetadata().getLabels();
     return labels != null

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who holds the data folder is the administrator. The token in it may have been revoked, its file
- * deleted, or its user dropped; the next start makes what is missing anew, or nobody could get in
- * again.
+ * Ensures that the owner of the data directory has administrator access. The stored token may have
+ * been revoked, its file deleted or its user dropped; the next start recreates whatever is missing,
+ * to prevent a permanent lockout.
  */
 final class AdminAccess {
   private static final Logger LOG = LoggerFactory.getLogger(AdminAccess.class);
@@ -25,7 +25,8 @@ final class AdminAccess {
   private AdminAccess() {}
 
   /**
-   * A token that meta knows as the administrator's: the folder's, or else a new one, kept there.
+   * Returns a valid administrator's token: the stored token if meta accepts it, otherwise a new one
+   * that replaces it.
    */
   static String ensure(
       DataFolder folder, MetaServiceBlockingStub meta, Caller admin, String token) {
@@ -51,7 +52,9 @@ final class AdminAccess {
                       .build())
               .getToken();
       folder.replaceAdminToken(made);
-      LOG.info("made a new administrator's token: the one in the data folder was no longer good");
+      LOG.info(
+          "created a new administrator's token because the token in the data directory was "
+              + "no longer valid");
       return made;
     } catch (StatusRuntimeException e) {
       throw MetaErrors.fromStatus(e);

@@ -26,8 +26,9 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * What a backup needs at one moment while everything goes on: see {@link BackupSource#point}. The
- * catalog comes last, so that it has every table that the dashboards before it read. Stateless.
+ * Writes a point-in-time snapshot for a backup while the server keeps running; see {@link
+ * BackupSource#point}. The catalog is copied last, so that it contains every table that the already
+ * copied dashboards read. Stateless.
  */
 final class BackupPoint {
   private static final int PAGE = 1_000;
@@ -62,7 +63,7 @@ final class BackupPoint {
     }
     try (Stream<Path> files = Files.list(root)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        // A file that is being written has a name that begins with a dot, and another one soon.
+        // Skip temporary files, whose names begin with a dot until they are renamed.
         if (!file.getFileName().toString().startsWith(".")) {
           add(folder, file, zip);
         }
@@ -75,7 +76,7 @@ final class BackupPoint {
       zip.putNextEntry(new ZipEntry(relative(folder, file)));
       in.transferTo(zip);
     } catch (NoSuchFileException removed) {
-      // A resource that was deleted just now.
+      // The resource was deleted concurrently.
       return;
     }
   }

@@ -26,7 +26,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code ./weir backup} reads. For administrators: it has every row and every token. */
+/**
+ * The endpoints that {@code ./weir backup} reads. Restricted to administrators, because they expose
+ * all data and tokens.
+ */
 @Path("/api/v1/backup")
 @Tag(name = "Backup")
 @RunOnVirtualThread
@@ -39,16 +42,16 @@ public final class BackupResource {
     this.node = node;
   }
 
-  /** Everything but the files of tables, and the list of those. */
+  /** Returns a snapshot of all state except table files, and the list of table files. */
   @GET
   @Produces(ZIP)
   @Operation(
       operationId = "getBackupPoint",
-      summary = "All state but the files of tables at one moment, and the list of those files",
-      description = "Made for './weir backup'; for administrators.")
+      summary = "Returns a snapshot of all state except table files, and the list of table files",
+      description = "Used by './weir backup'. Requires an administrator.")
   @APIResponse(
       responseCode = "200",
-      description = "Files of the data folder, and tables.jsonl",
+      description = "A zip archive with the files of the data directory and tables.jsonl",
       content =
           @Content(mediaType = ZIP, schema = @Schema(type = SchemaType.STRING, format = "binary")))
   public Response point(@Context ContainerRequestContext request) {
@@ -57,17 +60,17 @@ public final class BackupResource {
     return Response.ok(zip, ZIP).build();
   }
 
-  /** One file of a table. */
+  /** Returns the content of a table file. */
   @GET
   @Path("/file")
   @Produces(MediaType.APPLICATION_OCTET_STREAM)
   @Operation(
       operationId = "getBackupFile",
-      summary = "One file of a table",
-      description = "Made for './weir backup'; for administrators.")
+      summary = "Returns the content of a table file",
+      description = "Used by './weir backup'. Requires an administrator.")
   @APIResponse(
       responseCode = "200",
-      description = "Its bytes",
+      description = "The file content",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_OCTET_STREAM,
@@ -79,8 +82,8 @@ public final class BackupResource {
     if (key == null || !ObjectKeys.isKey(key)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'key' is missing or no key.",
-          "Use one of tables.jsonl in the answer of /api/v1/backup.");
+          "'key' is missing or is not a valid object key.",
+          "Use a key from tables.jsonl in the response of /api/v1/backup.");
     }
     try {
       InputStream file = node.get().store().open(key, 0);
@@ -94,8 +97,8 @@ public final class BackupResource {
     } catch (NoSuchFileException removed) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
-          "There is no file " + key + " any more.",
-          "Ask /api/v1/backup for a new list.",
+          "The file " + key + " no longer exists.",
+          "Request a new file list from /api/v1/backup.",
           removed);
     }
   }
@@ -104,7 +107,7 @@ public final class BackupResource {
     if (!(request.getProperty("weir.caller") instanceof Caller caller) || !caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Backups are for administrators.",
+          "Only administrators can read backups.",
           "Use the token that './weir token' prints.");
     }
   }

@@ -9,8 +9,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The node of this process when its role is {@code compute}. It needs nothing of the framework, so
- * whoever comes first starts it: a thread beside the framework, or the container. Thread-safe.
+ * Starts the compute node of a {@code compute} process in parallel with Quarkus, which it does not
+ * depend on. The first caller starts it: either a thread launched from {@code main} or the CDI
+ * container. Thread-safe.
  */
 final class EarlyCompute {
   private static final FutureTask<PodProcess> POD =
@@ -20,14 +21,18 @@ final class EarlyCompute {
 
   private EarlyCompute() {}
 
-  /** Starts it beside the framework. A failure is for {@link #await}. */
+  /** Starts the node on the calling thread. A failure is reported by {@link #await}. */
   static void begin() {
-    // What is logged before the framework knows its levels is written later, whatever its level.
+    // Quarkus buffers records logged before it is configured and later writes them regardless of
+    // their level.
     Logger.getLogger("").setLevel(Level.INFO);
     POD.run();
   }
 
-  /** Waits until it has started, or starts it; fails as {@link PodProcess#start} has. */
+  /**
+   * Returns the node, starting it or waiting for it as needed. Rethrows the failure of {@link
+   * PodProcess#start}.
+   */
   static PodProcess await() {
     POD.run();
     try {

@@ -14,8 +14,8 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * The shortest answer to whether this process works, for load balancers and scripts. It is that of
- * {@code /health/ready}. Open without a token: it names parts, no data.
+ * A minimal health endpoint for load balancers and scripts, with the same result as {@code
+ * /health/ready}. Requires no token, because it reveals only component names.
  */
 @Path("/healthz")
 @RunOnVirtualThread
@@ -26,7 +26,7 @@ public final class HealthzResource {
     this.parts = parts;
   }
 
-  /** {@code ok}, or UNAVAILABLE with the parts that do not work. */
+  /** Returns {@code ok}, or fails with UNAVAILABLE naming the components that are not ready. */
   @GET
   @Produces(MediaType.TEXT_PLAIN)
   @Operation(hidden = true)
@@ -37,7 +37,7 @@ public final class HealthzResource {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
           "Weir is not ready: " + String.join(", ", broken) + ".",
-          "Try again in a moment; GET /api/v1/status and the log say more.");
+          "Try again shortly. For details, see GET /api/v1/status and the server log.");
     }
     return Response.ok("ok").header(HttpHeaders.CACHE_CONTROL, "no-store").build();
   }

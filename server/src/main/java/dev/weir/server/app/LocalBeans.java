@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** The ports of the parts as beans, as the process's role gives them. */
+/** Produces the CDI beans for the component interfaces, according to the role of the process. */
 @Singleton
 public class LocalBeans {
 
@@ -58,7 +58,7 @@ public class LocalBeans {
     parts.close();
   }
 
-  /** For the endpoints that only standalone mode serves. */
+  /** Produces the standalone node, for the endpoints that only standalone mode serves. */
   @Produces
   @Singleton
   @Typed(LocalNode.class)

@@ -32,7 +32,9 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Standalone mode: meta, the gateway and compute in one process, over a data folder. */
+/**
+ * The standalone mode assembly: meta, the gateway and compute in one process, on a data directory.
+ */
 public final class LocalNode implements ProcessParts {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
 
@@ -45,9 +47,9 @@ public final class LocalNode implements ProcessParts {
   private final GatewayComponent gateway;
 
   /**
-   * Starts everything but HTTP.
+   * Starts all components except the HTTP server.
    *
-   * @param wrapStore lets a test observe or fail the object store
+   * @param wrapStore lets a test observe the object store or inject failures
    */
   LocalNode(
       ServerSettings settings,
@@ -59,7 +61,8 @@ public final class LocalNode implements ProcessParts {
     folder.prepare();
     lifecycle.add(FolderLock.take(folder));
     try {
-      // A killed process leaves its record; from here on it is that of the lock's holder.
+      // Remove the stale record of a killed process, so that any record from now on belongs to the
+      // lock holder.
       ProcessRecord.remove(folder);
       String token = folder.ensureAdminToken();
       this.store = lifecycle.add(wrapStore.apply(LocalStore.open(folder, settings.bucket())));
@@ -69,7 +72,8 @@ public final class LocalNode implements ProcessParts {
                   settings,
                   DatabaseConfig.onDisk(Files.createDirectories(folder.database())),
                   metrics));
-      // Opening the database takes as long as starting meta. Its first user reports a failure.
+      // Open the database in parallel, since it takes as long as starting meta. A failure is
+      // reported on first use.
       Thread.ofPlatform().daemon().name("open-database").start(metadata::checkDatabase);
       this.meta =
           lifecycle.add(
@@ -79,7 +83,8 @@ public final class LocalNode implements ProcessParts {
           meta.node()
               .bringMovedTables(new MovedPositionDeletes(store, folder.scratch().resolve("moved")));
       if (moved > 0) {
-        LOG.info("relocated {} tables and views that were written in another folder", moved);
+        LOG.info(
+            "relocated {} tables and views that were written under another data directory", moved);
       }
       this.adminToken = AdminAccess.ensure(folder, meta.service(), SERVICE, token);
       this.gateway =
@@ -166,7 +171,10 @@ public final class LocalNode implements ProcessParts {
     return List.of(MetaLink.state(meta.service()), gateway.check());
   }
 
-  /** Records how other commands reach this process, once HTTP is listening. */
+  /**
+   * Writes the process record through which the CLI finds this server. Called once HTTP is
+   * listening.
+   */
   void announce(int httpPort) {
     new ProcessRecord(
             ProcessHandle.current().pid(), httpPort, flightPort(), System.currentTimeMillis())

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What happens on a laptop when HTTP is open, which is after the parts: the resources, which use
- * HTTP.
+ * Completes standalone startup once the components and the HTTP server are up. Starts resource
+ * reconciliation, which calls the REST API, or the training run.
  */
 @Singleton
 public class LocalStart {
@@ -68,7 +68,7 @@ public class LocalStart {
 
   void onHttp(@ObservesAsync HttpServerStart event) {
     if (settings.role() != Role.ALL) {
-      // A pod is found by its Service, and resources are in the API server.
+      // A pod is discovered through its Service, and its resources are stored in the API server.
       return;
     }
     LocalNode node = laptop.get();
@@ -83,7 +83,7 @@ public class LocalStart {
     }
   }
 
-  /** Before HTTP, which it uses, is closed. */
+  /** Stops reconciliation before the HTTP server that it calls is closed. */
   void onStop(@Observes ShutdownEvent event) {
     LaptopResources all = started;
     if (all != null) {
@@ -107,7 +107,7 @@ public class LocalStart {
       }
       return true;
     } catch (IOException | RuntimeException e) {
-      LOG.warn("training of the parts is incomplete", e);
+      LOG.warn("the training run of the pod components did not complete", e);
       return false;
     }
   }

@@ -11,13 +11,13 @@ import java.io.StringWriter;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Metrics of all parts of this process, for Prometheus. Open without a token, as scrapers expect:
- * only counts and times, labelled by nothing that a principal names.
+ * The Prometheus endpoint for all components of this process. Requires no token, as scrapers
+ * expect; it exposes only counts and durations, and no label contains a user-supplied name.
  */
 @Path("/metrics")
 public final class MetricsResource {
 
-  /** Every metric, in the format that the scraper asks for. */
+  /** Returns all metrics in the format that the scraper requests. */
   @GET
   @Operation(hidden = true)
   public Response scrape(@jakarta.ws.rs.HeaderParam(HttpHeaders.ACCEPT) String accept)

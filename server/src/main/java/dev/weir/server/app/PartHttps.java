@@ -7,20 +7,27 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * HTTP over TLS beside the plain one, for parts and the operator. The framework has settings for
- * it, which must be there before it starts.
+ * Enables HTTPS alongside plain HTTP, for other components and the operator. The Quarkus settings
+ * must be in place before Quarkus starts.
  */
 final class PartHttps {
-  /** How often the files are looked at. A new authority signs nothing for ten minutes. */
+  /**
+   * The certificate reload interval. A new CA signs nothing for ten minutes, which leaves enough
+   * time to reload.
+   */
   private static final String RELOAD = "60s";
 
   private static final List<Role> SERVING = List.of(Role.META, Role.WEB);
 
   private PartHttps() {}
 
-  /** Sets what the role needs, where parts have TLS. */
+  /**
+   * Sets the HTTPS system properties if the role serves HTTPS and TLS between components is
+   * enabled.
+   */
   static void configure(String role, Map<String, String> environment) {
-    // As for a JVM without it: a native library of TLS would have to be unpacked at every start.
+    // Use the JDK's TLS implementation: the native library would have to be unpacked on every
+    // start.
     System.setProperty("io.netty.handler.ssl.noOpenSsl", "true");
     if (SERVING.stream().noneMatch(one -> one.name().equalsIgnoreCase(role))
         || !PodEnvironment.TLS_REQUIRED.equals(environment.get(PodEnvironment.TLS))) {

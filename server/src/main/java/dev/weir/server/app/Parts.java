@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of this process, each of which is asked to do what it is for. One answer for the status
- * page and for every probe, so that they cannot disagree. Thread-safe.
+ * Checks the health of this process's components. The status endpoint and all probes share this
+ * class, so that they cannot disagree. Thread-safe.
  */
 @Singleton
 public class Parts {
@@ -44,14 +44,18 @@ public class Parts {
   }
 
   /**
-   * Makes this bean, and so the parts, before HTTP is opened: the first probe would make them on an
-   * event loop, which then waits for the metadata DB. A part that fails stops the start.
+   * Forces creation of this bean, and thus the components, before HTTP opens. Otherwise the first
+   * probe would create them on an event loop, blocking it on the metadata DB. A component failure
+   * aborts startup.
    */
   void onStart(@Observes StartupEvent event) {
-    // The constructor has done it.
+    // The constructor does the work.
   }
 
-  /** One entry a part. Never fails: a part that does not answer is not ready. */
+  /**
+   * Returns one status per component. Never throws: an unresponsive component is reported as not
+   * ready.
+   */
   List<PartStatus> check() {
     List<PartStatus> states = new ArrayList<>(parts.check());
     if (role.hasJobs()) {
@@ -73,7 +77,9 @@ public class Parts {
     return states;
   }
 
-  /** Whether a part does not work without which this process can answer nobody. */
+  /**
+   * Returns whether the component is not ready and this process cannot serve requests without it.
+   */
   boolean isMissed(PartStatus part) {
     boolean dispensable =
         part.name().equals(Coordination.Carrier.REDIS)

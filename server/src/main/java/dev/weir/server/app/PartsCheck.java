@@ -7,7 +7,10 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** What makes {@code /health/ready} mean it: every part that is needed does what it is for. */
+/**
+ * The readiness check behind {@code /health/ready}. It passes when every required component is
+ * ready.
+ */
 @Readiness
 @Singleton
 public class PartsCheck implements HealthCheck {
@@ -19,7 +22,8 @@ public class PartsCheck implements HealthCheck {
 
   @Override
   public HealthCheckResponse call() {
-    // Names and yes or no only: probes carry no token, and details name what is inside.
+    // Report only names and booleans: probes are unauthenticated, and the details would reveal
+    // internals.
     HealthCheckResponseBuilder answer = HealthCheckResponse.named("parts");
     boolean ready = true;
     for (PartStatus part : parts.check()) {

@@ -7,21 +7,21 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What the calls about resources answer, as JSON. */
+/** The JSON response types of the resources API. */
 public final class ResourceAnswers {
   private ResourceAnswers() {}
 
   /**
-   * @param items in the order of the text
+   * @param items the applied resources, in document order
    */
   public record AppliedResources(List<AppliedResource> items) {}
 
   /**
-   * @param kind as in YAML
-   * @param namespace {@code default} where the text named none
-   * @param name unique in kind and namespace
-   * @param outcome what was done
-   * @param warnings one for each field of the resource that this version does not implement
+   * @param kind the kind as written in YAML
+   * @param namespace the namespace; {@code default} if the document specifies none
+   * @param name the name, unique within the kind and namespace
+   * @param outcome whether the resource was created, changed or unchanged
+   * @param warnings one warning for each field that this version does not implement
    */
   public record AppliedResource(
       String kind,
@@ -31,17 +31,16 @@ public final class ResourceAnswers {
       List<String> warnings) {}
 
   /**
-   * @param items by kind, namespace and name
+   * @param items the resources, sorted by kind, namespace and name
    */
   public record ResourceList(List<ResourceSummary> items) {}
 
   /**
-   * @param kind as in YAML
-   * @param namespace of the resource
-   * @param name unique in kind and namespace
-   * @param phase where it is
-   * @param reason of the condition Ready; empty before the first attempt
-   * @param message of the condition Ready, for a person; empty before the first attempt
+   * @param kind the kind as written in YAML
+   * @param name the name, unique within the kind and namespace
+   * @param phase the reconciliation phase
+   * @param reason the reason of the Ready condition; empty before the first reconciliation
+   * @param message the message of the Ready condition; empty before the first reconciliation
    */
   public record ResourceSummary(
       String kind,
@@ -52,26 +51,26 @@ public final class ResourceAnswers {
       String message) {}
 
   /**
-   * A resource whole. Written as the document itself; the record is its description.
+   * A complete resource. This record only describes the schema; the endpoint writes the stored
+   * document directly.
    *
-   * @param apiVersion of the resource
-   * @param kind as in YAML
-   * @param metadata with name, namespace, uid and generation
-   * @param spec as it was applied
-   * @param status null before the first attempt
-   * @param phase where it is
+   * @param kind the kind as written in YAML
+   * @param metadata the name, namespace, uid and generation
+   * @param spec the spec as it was applied
+   * @param status null before the first reconciliation
+   * @param phase the reconciliation phase
    */
   public record WholeResource(
       String apiVersion,
       String kind,
       Map<String, Object> metadata,
-      @Schema(description = "As docs/reference/resources.md describes it for the kind")
+      @Schema(description = "The spec for this kind; see docs/reference/resources.md")
           Map<String, Object> spec,
       @Nullable Map<String, Object> status,
       StoredResource.Phase phase) {}
 
   /**
-   * @param message what became of the resource and of what it had made
+   * @param message describes what happened to the resource and the objects that it created
    */
   public record DeletedResource(String message) {}
 }

@@ -42,7 +42,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Custom resources on a laptop: what the API server is in a cluster. For administrators. */
+/**
+ * The custom resource API of standalone mode, which stands in for the Kubernetes API server.
+ * Restricted to administrators.
+ */
 @Path("/api/v1/resources")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Resources")
@@ -59,24 +62,27 @@ public final class ResourcesResource {
   }
 
   /**
-   * Creates or changes every resource of the text, or none when one is wrong. They become true in
-   * the background.
+   * Creates or updates all resources in the request, or none if any is invalid. Reconciliation runs
+   * in the background.
    *
-   * @param source file that the text came from, against which relative paths are read
-   * @param text YAML or JSON, one document or many
+   * @param source the file that the request was read from, against which relative paths are
+   *     resolved
+   * @param text one or more YAML or JSON documents
    */
   @PUT
   @Consumes({YAML, MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN})
   @Operation(
       operationId = "applyResources",
-      summary = "Creates or changes every resource of a text, or none when one is wrong",
-      description = "They become true in the background: their phase is then Ready or Failed.")
+      summary = "Creates or updates all resources in the request, or none if any is invalid",
+      description =
+          "The resources are reconciled in the background; their phase then becomes Ready "
+              + "or Failed.")
   public AppliedResources apply(
       @Context ContainerRequestContext request,
       @QueryParam("source") @Nullable String source,
       @RequestBody(
               required = true,
-              description = "One document or many, in YAML or JSON",
+              description = "One or more YAML or JSON documents",
               content = @Content(mediaType = YAML, schema = @Schema(implementation = String.class)))
           String text) {
     requireAdmin(request);
@@ -97,13 +103,13 @@ public final class ResourcesResource {
     return new AppliedResources(items);
   }
 
-  /** All resources, with what a person wants to know of each. */
+  /** Lists all resources. */
   @GET
   @Produces({MediaType.APPLICATION_JSON, YAML})
-  @Operation(operationId = "listResources", summary = "All resources")
+  @Operation(operationId = "listResources", summary = "Lists all resources")
   @APIResponse(
       responseCode = "200",
-      description = "What a person wants to know of each, or their YAML",
+      description = "A summary of each resource in JSON, or the full resources in YAML",
       content = {
         @Content(
             mediaType = MediaType.APPLICATION_JSON,
@@ -115,14 +121,14 @@ public final class ResourcesResource {
     return answer(request, resources.list().stream().map(r -> times.in(r, caller)).toList());
   }
 
-  /** Resources of a kind. */
+  /** Lists the resources of a kind. */
   @GET
   @Path("/{kind}")
   @Produces({MediaType.APPLICATION_JSON, YAML})
-  @Operation(operationId = "listResourcesOfKind", summary = "All resources of a kind")
+  @Operation(operationId = "listResourcesOfKind", summary = "Lists the resources of a kind")
   @APIResponse(
       responseCode = "200",
-      description = "What a person wants to know of each, or their YAML",
+      description = "A summary of each resource in JSON, or the full resources in YAML",
       content = {
         @Content(
             mediaType = MediaType.APPLICATION_JSON,
@@ -141,14 +147,14 @@ public final class ResourcesResource {
             .toList());
   }
 
-  /** One resource whole, with its status. */
+  /** Returns a resource with its status. */
   @GET
   @Path("/{kind}/{name}")
   @Produces({MediaType.APPLICATION_JSON, YAML})
-  @Operation(operationId = "getResource", summary = "One resource with its status")
+  @Operation(operationId = "getResource", summary = "Returns a resource with its status")
   @APIResponse(
       responseCode = "200",
-      description = "The resource, with its phase in JSON and as it would be applied in YAML",
+      description = "The resource: in JSON with its phase, or in YAML that can be applied again",
       content = {
         @Content(
             mediaType = MediaType.APPLICATION_JSON,
@@ -170,12 +176,14 @@ public final class ResourcesResource {
         : Response.ok(whole, MediaType.APPLICATION_JSON).build();
   }
 
-  /** Deletes a resource and what it made, as far as its deletion policy says. */
+  /** Deletes a resource and, subject to its deletion policy, the objects that it created. */
   @DELETE
   @Path("/{kind}/{name}")
   @Operation(
       operationId = "deleteResource",
-      summary = "Deletes a resource and what it made, as far as its deletion policy says")
+      summary =
+          "Deletes a resource and, subject to its deletion policy, the objects that it "
+              + "created")
   public DeletedResource delete(
       @Context ContainerRequestContext request,
       @PathParam("kind") String kind,
@@ -192,7 +200,9 @@ public final class ResourcesResource {
         : Response.ok(summaries(list), MediaType.APPLICATION_JSON).build();
   }
 
-  /** Only who names YAML gets it: a client that accepts anything expects JSON. */
+  /**
+   * Returns whether the client explicitly accepts YAML. A wildcard {@code Accept} header gets JSON.
+   */
   private static boolean wantsYaml(ContainerRequestContext request) {
     return request.getAcceptableMediaTypes().stream()
         .anyMatch(type -> YAML.equals(type.getType() + "/" + type.getSubtype()));
@@ -230,7 +240,7 @@ public final class ResourcesResource {
             () ->
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
-                    "There is no kind of resource called " + name + ".",
+                    "Unknown resource kind " + name + ".",
                     "The kinds are "
                         + java.util.Arrays.stream(Kind.values())
                             .map(k -> k.text() + " (" + String.join(", ", k.shortNames()) + ")")
@@ -246,14 +256,14 @@ public final class ResourcesResource {
     if (!(request.getProperty("weir.caller") instanceof Caller caller)) {
       throw new WeirException(
           ErrorCode.UNAUTHENTICATED,
-          "The call carries no token.",
+          "The request has no token.",
           "Send Authorization: Bearer TOKEN.");
     }
     if (!caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Resources of this Weir are for administrators.",
-          "Ask an administrator to apply it.");
+          "Only administrators can access resources.",
+          "Ask an administrator to perform this operation.");
     }
     return caller;
   }

@@ -14,10 +14,10 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Locale;
 
-/** Closes the doors of parts that this process does not have. */
+/** Rejects requests for endpoints that the role of this process does not serve. */
 @Singleton
 public class RoleRoutes {
-  // Before every other route.
+  // Runs before every other route.
   private static final int ORDER = -40_000;
 
   private final Role role;

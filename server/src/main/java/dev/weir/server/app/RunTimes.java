@@ -9,8 +9,8 @@ import dev.weir.web.report.ReportService;
 import jakarta.inject.Singleton;
 
 /**
- * Shows in the resource of a notebook or a report when it last ran and when it runs next: that
- * changes without the resource.
+ * Adds the last and next run times to Notebook and Report resources. These times change without a
+ * change to the resource.
  */
 @Singleton
 public class RunTimes {
@@ -22,7 +22,10 @@ public class RunTimes {
     this.reports = reports;
   }
 
-  /** The same resource with the times of now; every other kind as it is. */
+  /**
+   * Returns a ready Notebook or Report with its current run times, and any other resource
+   * unchanged.
+   */
   StoredResource in(StoredResource resource, Caller caller) {
     boolean report = resource.key().kind().equals("Report");
     if ((!report && !resource.key().kind().equals("Notebook"))

@@ -10,7 +10,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Whether each part of this process works, found out by using it. */
+/** Reports the health of each component of this process by actively checking it. */
 @Path("/api/v1/status")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Status")
@@ -23,14 +23,14 @@ public final class StatusResource {
   }
 
   /**
-   * @param ready whether all parts are
-   * @param parts one entry a part
+   * @param ready whether all components are ready
+   * @param parts the status of each component
    */
   public record StatusAnswer(boolean ready, List<PartStatus> parts) {}
 
-  /** Asks every part. */
+  /** Checks every component. */
   @GET
-  @Operation(operationId = "getStatus", summary = "Whether each part of Weir works")
+  @Operation(operationId = "getStatus", summary = "Returns the health of each Weir component")
   public StatusAnswer status() {
     List<PartStatus> found = parts.check();
     return new StatusAnswer(found.stream().allMatch(PartStatus::ready), found);

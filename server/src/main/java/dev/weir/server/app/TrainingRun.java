@@ -11,13 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a process does that was started only to make the JVM's ahead-of-time cache: it uses each
- * door once, so that their classes are in the cache, and ends.
+ * The workload of a process that was started only to create the JVM's ahead-of-time cache. It
+ * exercises the HTTP endpoints, so that their classes end up in the cache.
  */
 final class TrainingRun {
   private static final Logger LOG = LoggerFactory.getLogger(TrainingRun.class);
 
-  /** So often what matters is used: the cache also keeps which methods are hot. */
+  /**
+   * The number of repetitions of important code paths; the cache also records which methods are
+   * hot.
+   */
   private static final int ROUNDS = 20;
 
   private static final int HTTP_ERROR = 400;
@@ -77,13 +80,13 @@ final class TrainingRun {
     this.token = token;
   }
 
-  /** Uses every door; false, and a line in the log, when that did not go well. */
+  /** Exercises the endpoints. Logs a warning and returns false on failure. */
   boolean run() {
     try (HttpClient client = HttpClient.newHttpClient()) {
       execute(client, BEFORE);
       send(client, json("/api/v1/dashboards/training").PUT(text(DASHBOARD)));
       for (int round = 0; round < ROUNDS; round++) {
-        // A developer's build may be without it.
+        // A development build may not include the web UI.
         open(client, UiRoutes.isPackaged() ? APP : List.of());
         open(client, PAGES);
         execute(client, QUERIES);
@@ -93,7 +96,7 @@ final class TrainingRun {
       execute(client, AFTER);
       return true;
     } catch (IOException | RuntimeException e) {
-      LOG.warn("training is incomplete", e);
+      LOG.warn("the training run did not complete", e);
       return false;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -136,7 +139,7 @@ final class TrainingRun {
     HttpResponse<String> answer =
         client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() >= HTTP_ERROR) {
-      throw new IOException(answer.uri().getPath() + " answers " + answer.body());
+      throw new IOException(answer.uri().getPath() + " failed: " + answer.body());
     }
     return answer.body();
   }

@@ -7,17 +7,18 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where every process begins. While the framework starts on one core, another one does what takes
- * longest: it loads the native libraries of the SQL engine and of meta's database. A node of a
- * ComputeCluster starts there altogether, since queries may be waiting for it.
+ * The entry point of every server process. While Quarkus starts, a second thread does the slowest
+ * work: loading the native libraries of DuckDB and RocksDB. A compute node starts entirely on that
+ * thread, because queries may be waiting for it.
  */
 @QuarkusMain
 public final class WeirServer {
   private WeirServer() {}
 
-  /** Starts it; the arguments are the framework's. */
+  /** Starts the server, passing the arguments to Quarkus. */
   public static void main(String... args) {
-    // The framework does not know its settings yet. It will say what is wrong with a role.
+    // The Quarkus configuration is not available yet. An invalid role is reported later, when it is
+    // loaded.
     String role =
         System.getProperty("weir.role", System.getenv().getOrDefault(PodEnvironment.ROLE, "all"));
     PartHttps.configure(role, System.getenv());
@@ -39,8 +40,9 @@ public final class WeirServer {
         Class.forName("org.duckdb.DuckDBNative");
       }
     } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
-      // Whoever needs it meets the same failure, and says what it is about.
-      LoggerFactory.getLogger(WeirServer.class).debug("a native library does not load early", e);
+      // The component that needs the library hits the same failure later and reports it with
+      // context.
+      LoggerFactory.getLogger(WeirServer.class).debug("cannot preload a native library", e);
     }
   }
 }

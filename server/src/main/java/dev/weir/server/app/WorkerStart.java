@@ -40,7 +40,7 @@ public class WorkerStart {
     }
   }
 
-  /** Before the components that it uses. */
+  /** Stops the worker before the components that it uses. */
   void onStop(@Observes ShutdownEvent event) {
     WorkerNode node = started;
     if (node != null) {

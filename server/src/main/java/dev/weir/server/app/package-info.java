@@ -1,5 +1,5 @@
 /**
- * The all-in-one process: wiring of the parts, and the laptop's stand-in for the Kubernetes API
+ * The server process: component wiring, and the standalone replacement for the Kubernetes API
  * server.
  */
 @NullMarked

@@ -12,12 +12,15 @@ import dev.weir.worker.report.ReportSettings;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 
-/** The worker and the scheduler. They need the metadata DB and a gateway, but no web component. */
+/**
+ * Starts the worker and the scheduler. They need the metadata DB and a gateway, but not the web
+ * component.
+ */
 public final class WorkerComponent {
   private WorkerComponent() {}
 
   /**
-   * Starts them; the caller closes the node.
+   * Starts the worker and the scheduler. The caller closes the returned node.
    *
    * @param httpPort the port of this process, for links in reports in standalone mode
    */
