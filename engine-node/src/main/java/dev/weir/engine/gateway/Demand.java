@@ -1,12 +1,12 @@
 package dev.weir.engine.gateway;
 
 /**
- * What is asked of a cluster at one moment: what auto-scaling looks at.
+ * A snapshot of the demand on a cluster, which drives autoscaling.
  *
  * @param cluster name of the ComputeCluster
- * @param queued queries that wait, those that are held included
- * @param running queries that run
- * @param held queries that wait because the cluster has no node that takes queries
- * @param nodes that take queries
+ * @param queued number of queued queries, including held queries
+ * @param running number of running queries
+ * @param held number of queries that are queued because no node of the cluster accepts queries
+ * @param nodes number of nodes that accept queries
  */
 public record Demand(String cluster, int queued, int running, int held, int nodes) {}

@@ -7,31 +7,35 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.result.BatchSink;
 import java.util.function.Consumer;
 
-/** What the doors of this node call: the gateway of all parts, and streaming for Flight SQL. */
+/**
+ * The API that this node's servers call: {@link QueryGateway}, extended with streaming for Flight
+ * SQL.
+ */
 public interface EngineGateway extends QueryGateway {
 
   /**
-   * What a statement does, as the description of it says: {@code SELECT}, {@code CREATE TABLE}. Its
-   * text alone is looked at, no name in it.
+   * Returns the statement kind, such as {@code SELECT} or {@code CREATE TABLE}. Only parses the
+   * text and resolves no names.
    *
-   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR and whatever else the text is
-   *     refused for
+   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR, or any other error with which the
+   *     parser rejects the text
    */
   String kind(QueryRequest request);
 
   /**
-   * Whether a statement can be run for many rows of parameters at once, see {@link
-   * QueryRequest#parameterRows}; otherwise it is run for one after the other.
+   * Returns whether the statement can run for a batch of parameter rows at once (see {@link
+   * QueryRequest#parameterRows}), rather than once per row.
    */
   boolean takesRows(QueryRequest request);
 
   /**
-   * Runs a statement on the calling thread and hands its batches over as they are made. Nothing is
-   * spooled, so a result of any size needs flat memory; a sink that blocks holds the query back.
+   * Runs a statement on the calling thread and passes its batches to the sink as they are produced.
+   * Nothing is spooled, so memory use is constant for any result size; a blocking sink applies
+   * backpressure to the query.
    *
-   * @param started told of the query before anything runs, so that it can be cancelled
+   * @param started receives the query before execution begins, so that it can be cancelled
    * @return the final status, SUCCEEDED
-   * @throws dev.weir.contracts.error.WeirException the query's failure
+   * @throws dev.weir.contracts.error.WeirException if the query fails
    */
   QueryStatus stream(QueryRequest request, BatchSink sink, Consumer<QueryHandle> started);
 }

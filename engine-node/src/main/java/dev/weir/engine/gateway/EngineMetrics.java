@@ -12,7 +12,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** What the node tells Prometheus about queries. Thread-safe. */
+/** The node's Prometheus metrics for queries. Thread-safe. */
 public final class EngineMetrics {
   private static final double MICROS_PER_SECOND = 1e6;
 
@@ -24,22 +24,27 @@ public final class EngineMetrics {
   private final CollectorRegistry registry;
 
   /**
-   * @param registry where they are shown; each can hold the metrics of one node
+   * Registers the metrics.
+   *
+   * @param registry the target registry, which can hold the metrics of only one node
    */
   public EngineMetrics(CollectorRegistry registry) {
     this.registry = registry;
     queries =
-        Counter.build("weir_queries", "Queries that ended, by state.")
+        Counter.build("weir_queries", "Number of finished queries, by final state.")
             .labelNames("state")
             .register(registry);
     cacheHits =
-        Counter.build("weir_result_cache_hits", "Queries answered from the result cache.")
+        Counter.build("weir_result_cache_hits", "Number of queries served from the result cache.")
             .register(registry);
-    rowsReturned = Counter.build("weir_query_rows", "Rows of results.").register(registry);
+    rowsReturned =
+        Counter.build("weir_query_rows", "Number of rows returned by queries.").register(registry);
     bytesRead =
         Counter.build("weir_query_read_bytes", "Bytes read from data files.").register(registry);
     seconds =
-        Histogram.build("weir_query_seconds", "From submission to the last batch.")
+        Histogram.build(
+                "weir_query_seconds",
+                "Query duration in seconds, from submission to the last batch.")
             .buckets(.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, 60, 600)
             .register(registry);
   }
@@ -54,19 +59,21 @@ public final class EngineMetrics {
     seconds.observe(status.stats().totalMicros() / MICROS_PER_SECOND);
   }
 
-  /** Shows how many connections of the SQL engine are in use. */
+  /** Registers a gauge of the DuckDB connections in use. */
   public static void watchConnections(CollectorRegistry registry, IntSupplier lent) {
     new Collector() {
       @Override
       public List<MetricFamilySamples> collect() {
         return List.of(
             new GaugeMetricFamily(
-                "weir_sql_connections", "Connections of the SQL engine in use.", lent.getAsInt()));
+                "weir_sql_connections",
+                "Number of SQL engine connections in use.",
+                lent.getAsInt()));
       }
     }.register(registry);
   }
 
-  /** Shows what is asked of the clusters in all, asked when Prometheus asks. */
+  /** Registers gauges of the total demand across all clusters, evaluated at scrape time. */
   void watch(Supplier<List<Demand>> demand) {
     new Collector() {
       @Override
@@ -75,31 +82,44 @@ public final class EngineMetrics {
         return List.of(
             new GaugeMetricFamily(
                 "weir_queries_running",
-                "Queries that run.",
+                "Number of running queries.",
                 now.stream().mapToInt(Demand::running).sum()),
             new GaugeMetricFamily(
                 "weir_queries_queued",
-                "Queries that wait.",
+                "Number of queued queries.",
                 now.stream().mapToInt(Demand::queued).sum()));
       }
     }.register(registry);
   }
 
-  /** Shows what is asked of each cluster, where there can be several. */
+  /** Registers per-cluster demand gauges, for deployments that can have several clusters. */
   public static void watchClusters(CollectorRegistry registry, Supplier<List<Demand>> demand) {
     new Collector() {
       @Override
       public List<MetricFamilySamples> collect() {
         List<Demand> now = demand.get();
         return List.of(
-            each(now, "weir_cluster_queries_running", "Queries that run.", Demand::running),
-            each(now, "weir_cluster_queries_queued", "Queries that wait.", Demand::queued),
+            each(
+                now,
+                "weir_cluster_queries_running",
+                "Number of running queries in the cluster.",
+                Demand::running),
+            each(
+                now,
+                "weir_cluster_queries_queued",
+                "Number of queued queries in the cluster.",
+                Demand::queued),
             each(
                 now,
                 "weir_cluster_queries_held",
-                "Queries that wait because there is no node for them.",
+                "Number of queries that are queued because the cluster has no ready "
+                    + "compute node.",
                 Demand::held),
-            each(now, "weir_cluster_nodes", "Nodes that take queries.", Demand::nodes));
+            each(
+                now,
+                "weir_cluster_nodes",
+                "Number of compute nodes that accept queries.",
+                Demand::nodes));
       }
     }.register(registry);
   }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.query.Caller;
 
 /**
- * What {@code SET max_threads} asked for: EXPLAIN PIPELINE shows it to that caller. Thread-safe.
+ * Stores each caller's {@code SET max_threads} value, which EXPLAIN PIPELINE displays. Thread-safe.
  */
 final class ExplainThreads {
   private static final int CALLERS_MAX = 10_000;
@@ -17,7 +17,7 @@ final class ExplainThreads {
     asked.put(key(caller), threads);
   }
 
-  /** 0: nothing was asked for. */
+  /** Returns the caller's value, or 0 if none is set. */
   int find(Caller caller) {
     Integer threads = asked.getIfPresent(key(caller));
     return threads == null ? 0 : threads;

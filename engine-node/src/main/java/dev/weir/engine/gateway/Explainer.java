@@ -20,7 +20,7 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Answers EXPLAIN in its three forms. Thread-safe. */
+/** Executes EXPLAIN, EXPLAIN ANALYZE and EXPLAIN PIPELINE. Thread-safe. */
 final class Explainer {
   private static final List<ResultColumn> COLUMNS =
       List.of(new ResultColumn("explain", "VARCHAR", false));
@@ -44,9 +44,9 @@ final class Explainer {
   }
 
   /**
-   * The lines, one a row.
+   * Returns the plan text, one line per row.
    *
-   * @param ran told what it took: to run a statement, or to have its files
+   * @param ran receives the resources used to run the statement or to fetch its files
    */
   CommandResult explain(DuckSession session, StatementTask task, Consumer<RunTotals> ran) {
     ParsedStatement statement = task.statement();
@@ -73,7 +73,7 @@ final class Explainer {
               Explanation.pipeline(
                   EnginePlan.json(session, parameters),
                   task.explainThreads() > 0 ? task.explainThreads() : threads);
-          case RUN -> throw new IllegalArgumentException("nothing to explain");
+          case RUN -> throw new IllegalArgumentException("the statement is not an EXPLAIN");
         };
     List<List<@Nullable Object>> rows = new ArrayList<>();
     lines.forEach(line -> rows.add(List.of(line)));
@@ -88,7 +88,7 @@ final class Explainer {
           RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
       return profile;
     } catch (IOException e) {
-      throw new IllegalStateException("nowhere takes everything", e);
+      throw new IllegalStateException("the discarding sink threw an unexpected I/O error", e);
     }
   }
 }

@@ -20,7 +20,9 @@ final class LimitErrors {
   private LimitErrors() {}
 
   /**
-   * @throws WeirException RESULT_TOO_LARGE if the cluster does not allow a result of so many rows
+   * Checks a result size against the cluster's row limit.
+   *
+   * @throws WeirException RESULT_TOO_LARGE if the limit is exceeded
    */
   static void checkRows(ClusterLimits limits, long rows) {
     long rowsMax = limits.resultRowsMax();
@@ -39,7 +41,7 @@ final class LimitErrors {
    * Adds the timeout and its origin to the failure of a statement whose deadline has passed.
    * Returns other failures unchanged.
    *
-   * @param longestMillis the longest timeout that the request could have asked for
+   * @param longestMillis the longest timeout that the request could have specified
    */
   static WeirException withTimeout(
       WeirException failure, QueryContext context, ClusterLimits limits, long longestMillis) {
@@ -51,16 +53,12 @@ final class LimitErrors {
     String longest = duration(longestMillis);
     String limit;
     if (asked > 0 && asked < longestMillis) {
-      limit = "Its request gave it " + duration(asked) + "; it may ask for up to " + longest + ".";
-    } else if (longestMillis > limits.timeoutMillis()) {
-      limit = "No background job may take longer than " + longest + ".";
-    } else {
       limit =
-          "No statement may take longer than "
-              + longest
-              + " here: "
-              + limits.timeoutSetting()
-              + " says so.";
+          "The request set a timeout of " + duration(asked) + "; the maximum is " + longest + ".";
+    } else if (longestMillis > limits.timeoutMillis()) {
+      limit = "Background jobs are limited to " + longest + ".";
+    } else {
+      limit = "Statements are limited to " + longest + " by " + limits.timeoutSetting() + ".";
     }
     return new WeirException(
         failure.code(),
@@ -94,12 +92,12 @@ final class LimitErrors {
         failure);
   }
 
-  /** As the setting is written, such as {@code 1h30m} or {@code 0.2s}. */
+  /** Formats a duration in the syntax of the setting, such as {@code 1h30m} or {@code 0.2s}. */
   private static String duration(long millis) {
     return Duration.ofMillis(millis).toString().substring(2).toLowerCase(Locale.ROOT);
   }
 
-  /** As a Kubernetes quantity, such as {@code 512Mi}. */
+  /** Formats a size as a Kubernetes quantity, such as {@code 512Mi}. */
   private static String quantity(long bytes) {
     long value = bytes;
     int suffix = 0;

@@ -8,9 +8,9 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** Counts what passes, and ends the query when the row limit is reached. */
+/** Counts the rows and bytes of a result, and stops the query when the row limit is reached. */
 final class LimitedSink implements BatchSink {
-  /** The limit was reached: the rest of the result is not wanted. */
+  /** Thrown to stop the query once the row limit is reached. */
   static final class Enough extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -27,7 +27,9 @@ final class LimitedSink implements BatchSink {
   private long bytes;
 
   /**
-   * @param rowsMax 0: no limit
+   * Creates the sink.
+   *
+   * @param rowsMax row count at which the result is truncated; 0 for no limit
    */
   LimitedSink(BatchSink sink, long rowsMax, int columnsMax, TrackedQuery query) {
     this.sink = sink;
@@ -41,8 +43,11 @@ final class LimitedSink implements BatchSink {
     if (schema.getFields().size() > columnsMax) {
       throw new WeirException(
           ErrorCode.TOO_MANY_COLUMNS,
-          "the result has " + schema.getFields().size() + " columns, more than " + columnsMax,
-          "Name the columns that are needed instead of *.");
+          "the result has "
+              + schema.getFields().size()
+              + " columns, more than the limit of "
+              + columnsMax,
+          "Select only the columns that you need instead of *.");
     }
     sink.start(schema);
   }

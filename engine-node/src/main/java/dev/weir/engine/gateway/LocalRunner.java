@@ -15,7 +15,7 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs queries with the SQL engine of this process. */
+/** Runs queries on this process's DuckDB. */
 public final class LocalRunner implements StatementRunner {
   private static final Logger LOG = LoggerFactory.getLogger(LocalRunner.class);
 
@@ -25,8 +25,10 @@ public final class LocalRunner implements StatementRunner {
   private final Explainer explainer;
 
   /**
-   * @param threads of the SQL engine
-   * @param allocator of the batches
+   * Creates the runner.
+   *
+   * @param threads number of DuckDB threads
+   * @param allocator allocates result batches
    */
   public LocalRunner(
       DuckSessions sessions, BytesRead bytesRead, BufferAllocator allocator, int threads) {
@@ -46,10 +48,12 @@ public final class LocalRunner implements StatementRunner {
   }
 
   /**
-   * Runs a task.
+   * Makes one attempt to run a task.
    *
-   * @param again it failed, perhaps because of something that the node keeps to be fast
-   * @return false when it failed for such a reason and nobody has seen anything of it
+   * @param again whether this is the retry after a failure that a corrupt local copy may have
+   *     caused
+   * @return false if the attempt failed for such a reason before any rows were sent, and should be
+   *     retried
    */
   private boolean run(StatementTask task, Watcher watcher, RestartableSink sink, boolean again)
       throws IOException {
@@ -60,7 +64,8 @@ public final class LocalRunner implements StatementRunner {
       if (again || e.code() != ErrorCode.CORRUPT_DATA_FILE) {
         throw e;
       }
-      // A copy that the engine could not even look into is looked at again by now.
+      // A cached file that DuckDB could not open has been marked for verification, so a retry may
+      // succeed.
       return false;
     }
     try (session) {
@@ -81,7 +86,7 @@ public final class LocalRunner implements StatementRunner {
         if (sink.isUnderWay() || !session.doubtCopies(e) || again) {
           throw e;
         }
-        LOG.warn("query.again over the data files themselves", e);
+        LOG.warn("query.again retrying without the hot tier and partially cached files", e);
         return false;
       } finally {
         watcher.stopper().leaveSession();
@@ -91,7 +96,7 @@ public final class LocalRunner implements StatementRunner {
 
   private DuckSession open(StatementTask task, Stopper stopper, boolean again) {
     try {
-      // Files may have to be fetched first.
+      // Interruptible, because opening may have to download files.
       stopper.enterWait();
       return again
           ? sessions.openPlain(task.context(), task.statement(), task.resolution())

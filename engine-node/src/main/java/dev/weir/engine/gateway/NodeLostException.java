@@ -2,7 +2,9 @@ package dev.weir.engine.gateway;
 
 import org.jspecify.annotations.Nullable;
 
-/** A query did not come to its end because of the node that it was on, or because there is none. */
+/**
+ * Signals that a query did not finish because its compute node was lost or no node was available.
+ */
 public final class NodeLostException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -16,26 +18,26 @@ public final class NodeLostException extends Exception {
     this.started = started;
   }
 
-  /** There is no node to run it on. */
+  /** Creates the exception for a cluster with no available node. */
   public static NodeLostException none() {
-    return new NodeLostException("there is no compute node", null, false, null);
+    return new NodeLostException("no compute node is available", null, false, null);
   }
 
   /**
-   * The node has gone, or takes no more queries.
+   * Creates the exception for a node that is unreachable or no longer accepts queries.
    *
-   * @param started whether some of the result was handed on
+   * @param started whether part of the result was already sent to the sink
    */
   public static NodeLostException of(String node, boolean started, Throwable cause) {
     return new NodeLostException("compute node " + node + " was lost", node, started, cause);
   }
 
-  /** The node that was lost; null when there was none. */
+  /** Returns the lost node, or null if no node was available. */
   public @Nullable String node() {
     return node;
   }
 
-  /** Whether some of the result was handed on. */
+  /** Returns whether part of the result was already sent to the sink. */
   public boolean started() {
     return started;
   }

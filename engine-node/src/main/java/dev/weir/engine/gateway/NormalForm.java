@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a statement asks, however it is written: without places, without regard to the case of names
- * and to what it calls its tables. Statements of one form have the same answer, names of columns
- * included; wherever that is not certain, the form has the text as it is. For one statement.
+ * The canonical form of a statement, used in result cache keys. It ignores source positions,
+ * identifier case and table aliases. Statements with the same form have the same result, including
+ * column names; wherever that is uncertain, the form retains the original spelling. Each instance
+ * handles one statement.
  */
 final class NormalForm {
-  /** Not part of what is asked. */
+  /** Syntax tree fields that hold source positions and do not affect the result. */
   private static final List<String> PLACES = List.of("query_location", "query_location_length");
 
   private static final int UNUSED = -1;
@@ -29,13 +30,16 @@ final class NormalForm {
   private final String namespace;
   private final Resolution resolution;
 
-  /** What tables are called, where it does not matter, with numbers in the order of their use. */
+  /** Table aliases that do not affect the result, numbered in order of first use. */
   private final Map<String, Integer> aliases = new HashMap<>();
 
-  /** Names that the statement gives to expressions. */
+  /** Aliases that the statement assigns to expressions. */
   private final Set<String> given = new HashSet<>();
 
-  /** Columns that are shown as they are: the table says how their names are written. */
+  /**
+   * Select items that are bare columns. Their result names are spelled as in the table, not as in
+   * the statement.
+   */
   private final Set<JsonNode> items = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final StringBuilder form = new StringBuilder();
@@ -48,7 +52,9 @@ final class NormalForm {
   }
 
   /**
-   * @param namespace of tables that are named without one
+   * Returns the canonical form of a statement.
+   *
+   * @param namespace the namespace of unqualified table names
    */
   static String of(ParsedStatement statement, String namespace, Resolution resolution) {
     NormalForm normal = new NormalForm(statement, namespace, resolution);
@@ -59,7 +65,8 @@ final class NormalForm {
   }
 
   private void findAliases() {
-    // Of a view nobody knows here what columns it has, which an alias may be the name of.
+    // A view's columns are unknown here, so an alias might also be a column name. Normalize no
+    // aliases.
     if (resolution.tables().size() < resolution.relations().size()) {
       return;
     }
@@ -86,7 +93,10 @@ final class NormalForm {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  /** Finds out what is called how, and leaves only aliases that nothing else is called like. */
+  /**
+   * Collects the names that the statement uses, and retains only the table aliases that collide
+   * with no other name.
+   */
   private void look(JsonNode node, boolean shown) {
     if (node.isTextual()) {
       aliases.remove(fold(node.asText()));
@@ -99,7 +109,7 @@ final class NormalForm {
         if (!qualifier) {
           each(field.getKey(), field.getValue(), shown, this::look);
         } else if (field.getValue().isArray()) {
-          // The first of several is what the table is called.
+          // In a qualified column name, the first part is the table alias.
           for (int i = field.getValue().size() == 1 ? 0 : 1; i < field.getValue().size(); i++) {
             look(field.getValue().get(i), false);
           }
@@ -108,12 +118,18 @@ final class NormalForm {
     }
   }
 
-  /** The field in which a node may say whose column it means; empty: it has none. */
+  /**
+   * Returns the field in which a node may hold a table qualifier, or an empty string if it has
+   * none.
+   */
   private static String qualifierOf(JsonNode node) {
     return isColumn(node) ? "column_names" : isStar(node) ? "relation_name" : "";
   }
 
-  /** Visits a field, and tells of each expression whether its text is the name of a column. */
+  /**
+   * Visits a field's expressions, passing whether each expression's text becomes a result column
+   * name.
+   */
   private void each(String field, JsonNode value, boolean shown, Visitor visitor) {
     if (field.equals("select_list")) {
       for (JsonNode item : value) {
@@ -189,7 +205,8 @@ final class NormalForm {
     form.append("{column:");
     writeText("'", SyntaxTree.text(node, "alias"));
     int first = names.size() > 1 && writeAlias(names.getFirst()) ? 1 : 0;
-    // A field inside of a column may be shown as it is written, and so may what is no column.
+    // Keep the case of nested fields and of names that are not table columns, because the result
+    // may show them as written.
     boolean plain =
         names.size() - first == 1 && (!items.contains(node) || isStored(names.getLast()));
     for (String name : names.subList(first, names.size())) {
@@ -217,7 +234,7 @@ final class NormalForm {
     return true;
   }
 
-  /** With its length, so that no text can look like another. */
+  /** Writes text with a length prefix, so that the encoding is unambiguous. */
   private void writeText(String kind, String text) {
     form.append(kind).append(text.length()).append('=').append(text);
   }

@@ -6,18 +6,18 @@ import java.util.List;
 import org.apache.iceberg.ContentFile;
 
 /**
- * What a query's plan comes to.
+ * Summary statistics of a query's plan.
  *
- * @param filesRead data files that are read
- * @param filesTotal data files of the pinned snapshots
- * @param rowsPlanned rows of the files that are read
- * @param rowsTotal rows of all files of the pinned snapshots
- * @param warnings about the fetched values of external tables
+ * @param filesRead number of data files selected for reading
+ * @param filesTotal number of data files in the pinned snapshots
+ * @param rowsPlanned number of rows in the selected files
+ * @param rowsTotal number of rows in all files of the pinned snapshots
+ * @param warnings warnings about values fetched from external tables
  */
 public record PlanTotals(
     int filesRead, int filesTotal, long rowsPlanned, long rowsTotal, List<String> warnings) {
 
-  /** Those of {@code plan}. */
+  /** Computes the totals of a plan. */
   public static PlanTotals of(StatementPlan plan) {
     return new PlanTotals(
         plan.filesRead(),

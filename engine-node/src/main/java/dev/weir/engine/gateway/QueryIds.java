@@ -3,7 +3,10 @@ package dev.weir.engine.gateway;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Makes query ids: milliseconds, a count and chance, so that they sort by time and never meet. */
+/**
+ * Generates query IDs from a millisecond timestamp, a counter and a random number, so that they
+ * sort by time and do not collide.
+ */
 final class QueryIds {
   private static final AtomicLong COUNT = new AtomicLong();
 

@@ -40,11 +40,12 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens to one query: parse, resolve and authorise, look into the result cache, wait for a
- * place, run, keep or stream the answer. Thread-safe; one call lives on one thread.
+ * Executes a statement: parses, resolves and authorizes it, checks the result cache, waits for
+ * admission, runs it, and stores or streams the result. Thread-safe; each statement executes on a
+ * single thread.
  */
 final class QueryLife implements AutoCloseable {
-  /** Nodes that may be lost under one query. */
+  /** Maximum number of retries after a query's compute node is lost. */
   private static final int NODES_LOST_MAX = 2;
 
   /** Clients that apply USE CLUSTER to their later statements. */
@@ -63,10 +64,13 @@ final class QueryLife implements AutoCloseable {
   private final ExplainThreads explainThreads = new ExplainThreads();
 
   /**
-   * @param sessions resolves names
-   * @param clusters run queries; closed with this
-   * @param shared results that outlive the process; null: there are none
-   * @param allocator of the answers of commands
+   * Creates the executor.
+   *
+   * @param sessions resolves table and view names
+   * @param clusters run the queries; closed with this object
+   * @param shared the result cache in the object store, which outlives the process; null if
+   *     disabled
+   * @param allocator allocates the results of commands
    */
   QueryLife(
       EngineConfig config,
@@ -94,17 +98,17 @@ final class QueryLife implements AutoCloseable {
   }
 
   /**
-   * Brings {@code query} to its good end.
+   * Runs the query to completion.
    *
-   * @param sink where the rows go; null: into the spool
-   * @throws WeirException when it has a bad one
+   * @param sink receives the rows; null to write them to the spool
+   * @throws WeirException if the query fails or is cancelled
    */
   void live(TrackedQuery query, @Nullable BatchSink sink) {
     query.stopper().check();
     query.moveTo(QueryState.PLANNING);
     switch (statements.load(query.context().request().sql())) {
       case Statements.Order order -> carryOut(query, order.command(), sink);
-      case Statements.Query asked -> answer(query, asked.parsed(), sink);
+      case Statements.Query select -> answer(query, select.parsed(), sink);
     }
   }
 
@@ -148,7 +152,10 @@ final class QueryLife implements AutoCloseable {
     }
   }
 
-  /** Interruptible, because reading table metadata waits for an unreachable object store. */
+  /**
+   * Resolves the statement's names. Interruptible, because reading table metadata blocks while the
+   * object store is unreachable.
+   */
   private Resolution resolve(TrackedQuery query, ParsedStatement statement) {
     ScheduledFuture<?> deadline = armDeadline(query);
     try {
@@ -160,7 +167,7 @@ final class QueryLife implements AutoCloseable {
     }
   }
 
-  /** Waits for a place and runs the query. */
+  /** Waits for an admission slot and makes one attempt to run the query. */
   private void runOnce(
       TrackedQuery query,
       StatementTask task,
@@ -187,20 +194,23 @@ final class QueryLife implements AutoCloseable {
     }
   }
 
-  /** Rows that a client has cannot be taken back; and a query may be what its nodes die of. */
+  /**
+   * Throws unless the query may be retried. A streamed query is retried only before its first row
+   * is sent, and any query at most twice: the query itself may be crashing the nodes.
+   */
   private static void requireRepeatable(NodeLostException e, int lost, boolean streamed) {
     if (streamed && e.started()) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          e.getMessage() + " in the middle of the result",
-          "Run it again.",
+          e.getMessage() + " while the result was being streamed",
+          "Run the query again.",
           e);
     }
     if (lost > NODES_LOST_MAX) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          lost + " compute nodes were lost under the query, the last one " + e.node(),
-          "Look at the cluster's status and at the logs of its nodes.",
+          lost + " compute nodes were lost while running the query, most recently " + e.node(),
+          "Check the cluster's status and the logs of its nodes.",
           e);
     }
   }
@@ -232,7 +242,10 @@ final class QueryLife implements AutoCloseable {
     }
   }
 
-  /** The result with a reference for the caller; null when it was streamed and is not kept. */
+  /**
+   * Runs the query and returns a reference to its result, which the caller must close. Returns null
+   * if the result was streamed without a copy for the cache.
+   */
   private @Nullable StoredResult run(
       TrackedQuery query,
       Cluster cluster,
@@ -241,7 +254,7 @@ final class QueryLife implements AutoCloseable {
       long rowsMax,
       boolean keep)
       throws NodeLostException {
-    // Not the limits of the time of submission: a node adopts those of its latest task.
+    // Use the current limits, not those at submission: a node adopts the limits of its latest task.
     ClusterLimits limits = clusters.definitions().limits(cluster.name());
     QueryRun run =
         new QueryRun(
@@ -324,8 +337,8 @@ final class QueryLife implements AutoCloseable {
             }
 
             @Override
-            public void makes(Derivation made, List<Derivation> views) {
-              query.use().makes(made, views);
+            public void makes(Derivation target, List<Derivation> views) {
+              query.use().makes(target, views);
             }
 
             @Override
@@ -345,7 +358,9 @@ final class QueryLife implements AutoCloseable {
     }
   }
 
-  /** Only validates the name: the gateway has no sessions, the client applies the choice. */
+  /**
+   * Validates the cluster name. The gateway has no sessions, so the client applies the selection.
+   */
   private CommandResult useCluster(UseClusterCommand use, QueryContext context) {
     if (!SESSION_ORIGINS.contains(context.origin().kind())) {
       throw new WeirException(
@@ -359,8 +374,10 @@ final class QueryLife implements AutoCloseable {
   }
 
   /**
-   * @param answer that equal queries wait for; not one that is streamed, for its client may take
-   *     its rows slowly
+   * Waits for an admission slot.
+   *
+   * @param answer key on which identical queries wait for this query; null for a streamed query,
+   *     whose client may read slowly
    */
   private Admission.Permit admit(
       TrackedQuery query, Admission admission, @Nullable ResultKey answer) {
@@ -384,7 +401,7 @@ final class QueryLife implements AutoCloseable {
   private static WeirException interrupted(TrackedQuery query) {
     WeirException reason = query.stopper().reason();
     if (reason == null) {
-      // The thread was interrupted from outside: its owner is leaving.
+      // The interrupt did not come from a cancellation, so the thread's owner is shutting down.
       Thread.currentThread().interrupt();
       return new WeirException(ErrorCode.CANCELLED, "the query was interrupted");
     }
@@ -400,8 +417,8 @@ final class QueryLife implements AutoCloseable {
                 .stop(
                     new WeirException(
                         ErrorCode.DEADLINE_EXCEEDED,
-                        "the query did not end by its deadline",
-                        "Read less, or give it more time.")),
+                        "the query exceeded its deadline",
+                        "Read less data, or increase the timeout.")),
         Math.max(0, millis),
         TimeUnit.MILLISECONDS);
   }
@@ -417,13 +434,13 @@ final class QueryLife implements AutoCloseable {
     if (full) {
       return new WeirException(
           ErrorCode.DISK_FULL,
-          "there is no space left for the result",
-          "Free space on the disk, or read less.",
+          "there is no disk space left for the result",
+          "Free up disk space, or return fewer rows.",
           e);
     }
     return new WeirException(
         streamed ? ErrorCode.CANCELLED : ErrorCode.INTERNAL,
-        streamed ? "the client went away" : "the result cannot be kept: " + e.getMessage(),
+        streamed ? "the client disconnected" : "the result cannot be stored: " + e.getMessage(),
         null,
         e);
   }
@@ -432,21 +449,24 @@ final class QueryLife implements AutoCloseable {
     return e.getReason() != null && e.getReason().contains("No space left");
   }
 
-  /** What a statement does, as {@link StatementDescription#kind()}: by its text alone. */
+  /**
+   * Returns the statement kind (see {@link StatementDescription#kind()}) without resolving any
+   * names.
+   */
   String kind(String sql) {
     return switch (statements.load(sql)) {
       case Statements.Order order -> order.command().kind();
-      case Statements.Query asked -> SessionDescription.KIND;
+      case Statements.Query select -> SessionDescription.KIND;
     };
   }
 
-  /** As {@link EngineGateway#takesRows}. */
+  /** Implements {@link EngineGateway#takesRows}. */
   boolean takesRows(String sql) {
     return statements.load(sql) instanceof Statements.Order order
         && commands.takesRows(order.command());
   }
 
-  /** What a statement would answer, of the tables' columns alone: it needs no data file. */
+  /** Describes a statement's result from table schemas alone, without reading data files. */
   StatementDescription describe(QueryContext context) {
     return switch (statements.load(context.request().sql())) {
       case Statements.Order order ->
@@ -456,11 +476,14 @@ final class QueryLife implements AutoCloseable {
               commands.parameterTypes(order.command(), context),
               List.of(),
               null);
-      case Statements.Query asked -> describe(context, asked.parsed());
+      case Statements.Query select -> describe(context, select.parsed());
     };
   }
 
-  /** What SHOW and DESCRIBE answer is seen by running them: they read no more than the catalog. */
+  /**
+   * Returns a command's result columns. SHOW and DESCRIBE are run to find them, which only reads
+   * the catalog.
+   */
   private List<ResultColumn> columns(Command command, QueryContext context) {
     if (!(command instanceof ShowCommand)) {
       return List.of();

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what one query takes. Written by the thread that runs it, read by any. */
+/**
+ * Collects the statistics of one query. Written by the thread that runs the query; readable from
+ * any thread.
+ */
 final class QueryMeter {
   private static final long NANOS_PER_MICRO = 1_000;
   private static final double PERCENT_ALL = 100;
@@ -67,7 +70,7 @@ final class QueryMeter {
     bytesReturned = bytes;
   }
 
-  /** Where to ask how much is done; null: nobody knows. */
+  /** Sets the source of the progress percentage; null if there is none. */
   void watch(@Nullable DoubleSupplier source) {
     progress = source;
     if (source == null) {
@@ -83,7 +86,7 @@ final class QueryMeter {
     truncated = true;
   }
 
-  /** The answer was there: what is known of it is what its own run found. */
+  /** Records a result cache hit, copying statistics from the execution that produced the result. */
   void hit(QueryStats first) {
     cacheHit = true;
     truncated = first.truncated();
@@ -98,12 +101,15 @@ final class QueryMeter {
     totalNanos = System.nanoTime() - startNanos;
   }
 
-  /** Nanoseconds since it was made. */
+  /** Returns the nanoseconds since the query was submitted. */
   long elapsedNanos() {
     return System.nanoTime() - startNanos;
   }
 
-  /** The SQL engine counts rows when it has ended; until then its progress is in rows of scans. */
+  /**
+   * Returns the rows read. DuckDB reports the count only at the end; until then it is estimated
+   * from scan progress.
+   */
   private long rowsRead(double done) {
     if (rowsRead > 0 || done <= 0) {
       return rowsRead;

@@ -14,9 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The queries that can be asked about: those that run and those that ended recently. */
+/** The queries that clients can look up: running queries and recently finished queries. */
 final class QueryRegistry {
-  /** Whoever ran a query has so long to read its result, however many others end meanwhile. */
+  /**
+   * Minimum time for a client to read its result, regardless of how many other queries finish
+   * meanwhile.
+   */
   private static final long KEEP_NANOS_MIN = 10_000_000_000L;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -40,7 +43,7 @@ final class QueryRegistry {
     running.put(query.id(), query);
   }
 
-  /** Keeps it among those that ended, and lets go of the oldest. */
+  /** Moves a query to the finished queries and evicts the oldest. */
   void end(TrackedQuery query) {
     ended.put(query.id(), query);
     running.remove(query.id());
@@ -50,7 +53,7 @@ final class QueryRegistry {
     sweep();
   }
 
-  /** Lets go of what is too old or too much. */
+  /** Evicts finished queries that exceed the age or count limit. */
   void sweep() {
     List<TrackedQuery> gone = new ArrayList<>();
     synchronized (byEnd) {
@@ -70,7 +73,7 @@ final class QueryRegistry {
     return age > keepNanos || (byEnd.size() > keptMax && age > KEEP_NANOS_MIN);
   }
 
-  /** As if it never was: it was refused. */
+  /** Removes a query that was rejected before it started. */
   void forget(TrackedQuery query) {
     running.remove(query.id());
   }
@@ -92,7 +95,8 @@ final class QueryRegistry {
   }
 
   List<QueryStatus> list(Caller caller, int limit) {
-    // In this order: a query that ends meanwhile is added to one map before it leaves the other.
+    // Read in this order: a finishing query is added to the second map before it is removed from
+    // the first.
     Set<TrackedQuery> all = new HashSet<>(running.values());
     all.addAll(ended.values());
     return all.stream()

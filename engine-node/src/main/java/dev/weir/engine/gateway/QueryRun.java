@@ -6,7 +6,7 @@ import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
 import java.util.function.DoubleSupplier;
 
-/** One run of a query, which counts what it takes. Used once, by one thread. */
+/** One attempt to run a query, which records its statistics. Used once, by one thread. */
 final class QueryRun implements StatementRunner.Watcher {
   private final TrackedQuery query;
   private final StatementRunner runner;
@@ -17,7 +17,9 @@ final class QueryRun implements StatementRunner.Watcher {
   private long runStart;
 
   /**
-   * @param rowsMax 0: no limit
+   * Creates the attempt.
+   *
+   * @param rowsMax row count at which the result is truncated; 0 for no limit
    */
   QueryRun(
       TrackedQuery query,
@@ -32,7 +34,7 @@ final class QueryRun implements StatementRunner.Watcher {
     this.columnsMax = columnsMax;
   }
 
-  /** Whether the result was cut. */
+  /** Runs the query into the sink and returns whether the result was truncated. */
   boolean into(BatchSink sink) throws IOException, NodeLostException {
     boolean limited = task.statement().mode() == Dialect.Mode.RUN;
     try {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** A sink to which a result may begin again as long as no row of it has gone there. */
+/** A sink that lets a result restart as long as no rows have been written. */
 final class RestartableSink implements BatchSink {
   private final BatchSink sink;
   private boolean started;
@@ -15,7 +15,7 @@ final class RestartableSink implements BatchSink {
     this.sink = sink;
   }
 
-  /** Whether the sink has rows, or the end. */
+  /** Returns whether rows or the end of the result have been written. */
   boolean isUnderWay() {
     return underWay;
   }

@@ -13,19 +13,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results by everything that they depend on: in memory, and those that were dear to make or that
- * are asked for again in the object store, too. Bounded in bytes. Thread-safe.
+ * Caches query results by {@link ResultKey}. Results are held in memory; those that were expensive
+ * to compute or are requested again are also written to the object store. Bounded in bytes.
+ * Thread-safe.
  */
 final class ResultCache {
-  /** Bookkeeping of an entry beside its bytes. */
+  /** Estimated overhead of an entry, in addition to its result. */
   private static final int ENTRY_BYTES = 2_000;
 
-  /** What took less is made again as fast as it is written and read. */
+  /** Faster queries are as cheap to rerun as to write to and read from the object store. */
   private static final long DEAR_MICROS = 100_000;
 
   /**
-   * @param result with a reference of the cache's own
-   * @param stats of the run that made it
+   * A cached result.
+   *
+   * @param result the result, on which the cache holds its own reference
+   * @param stats statistics of the execution that produced the result
    */
   record Entry(StoredResult result, QueryStats stats) {
     List<PinnedTable> tables() {
@@ -40,8 +43,10 @@ final class ResultCache {
   private volatile long appliedBytesMax;
 
   /**
-   * @param bytesMax may change at any time; 0 disables the cache
-   * @param shared with other gateways; null: there are none
+   * Creates the cache.
+   *
+   * @param bytesMax supplies the size limit, which may change at any time; 0 disables the cache
+   * @param shared the cache shared with other gateways; null if disabled
    */
   ResultCache(LongSupplier bytesMax, long entryBytesMax, @Nullable SharedResults shared) {
     this.bytesMax = bytesMax;
@@ -64,7 +69,8 @@ final class ResultCache {
   }
 
   /**
-   * Whether results are cached. Applies a changed size first, evicting entries that no longer fit.
+   * Returns whether results are cached. First applies any change of the size limit, evicting
+   * entries that no longer fit.
    */
   boolean isEnabled() {
     if (bytesMax.getAsLong() != appliedBytesMax) {
@@ -79,7 +85,10 @@ final class ResultCache {
     entries.cleanUp();
   }
 
-  /** The entry, from wherever it is, with a reference for the caller, or null. */
+  /**
+   * Looks up an entry in memory and then in the object store. Returns null on a miss; otherwise the
+   * caller must close the result.
+   */
   @Nullable Entry load(ResultKey key) {
     Entry here = find(key);
     if (here != null) {
@@ -96,7 +105,10 @@ final class ResultCache {
     return new Entry(found.result(), found.stats());
   }
 
-  /** The entry in memory with a reference for the caller, or null. */
+  /**
+   * Looks up an entry in memory only. Returns null on a miss; otherwise the caller must close the
+   * result.
+   */
   @Nullable Entry find(ResultKey key) {
     Entry entry = entries.getIfPresent(key);
     if (entry == null) {
@@ -106,13 +118,13 @@ final class ResultCache {
       StoredResult retained = entry.result().retain();
       return new Entry(retained, entry.stats());
     } catch (WeirException gone) {
-      // The spool needed its room.
+      // The spool has evicted the result to free space.
       entries.invalidate(key);
       return null;
     }
   }
 
-  /** Keeps a result, with a reference of its own, when it is small enough. */
+  /** Caches a result if it is small enough. The cache takes its own reference. */
   void put(ResultKey key, StoredResult result, QueryStats stats) {
     if (result.bytes() <= entryBytesMax()) {
       entries.put(key, new Entry(result.retain(), stats));
@@ -122,12 +134,12 @@ final class ResultCache {
     }
   }
 
-  /** How large a result may be to be kept. */
+  /** Returns the size of the largest cacheable result. */
   long entryBytesMax() {
     return Math.min(entryBytesMax, appliedBytesMax);
   }
 
-  /** Lets go of everything. */
+  /** Evicts all entries. */
   void clear() {
     entries.invalidateAll();
     entries.cleanUp();

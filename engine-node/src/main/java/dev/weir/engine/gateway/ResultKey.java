@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an answer depends on, and nothing else: two requests with equal keys have equal answers. A
- * new commit, a changed policy or another filter makes another key, so that nothing ever has to
- * expire.
+ * The result cache key: exactly the inputs that a result depends on, so requests with equal keys
+ * have equal results. A new commit, a changed policy or a different filter yields a new key, so
+ * entries never need invalidation.
  *
- * @param question what the statement asks, however it is written
- * @param parameters their types and values
- * @param filters of the request
+ * @param question the statement's {@link NormalForm}
+ * @param parameters the parameters' types and values
+ * @param filters the request's table filters
  * @param relations every relation with its pinned version and the hash of the caller's policy
  * @param scope tenant, default namespace and session time zone
- * @param rowsMax where the result is cut
+ * @param rowsMax row count at which the result is truncated
  */
 record ResultKey(
     String question,
@@ -65,13 +65,13 @@ record ResultKey(
     };
   }
 
-  /** A name that no other key has, of letters and digits. */
+  /** Returns a unique alphanumeric digest of the key. */
   String name() {
     MessageDigest digest;
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
     add(digest, question);
     add(digest, parameters);
@@ -93,7 +93,9 @@ record ResultKey(
     texts.forEach(text -> add(digest, text));
   }
 
-  /** With its length, so that where one text ends matters. */
+  /**
+   * Hashes a string with a length prefix, so that the boundaries between strings are unambiguous.
+   */
   private static void add(MessageDigest digest, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).flip());

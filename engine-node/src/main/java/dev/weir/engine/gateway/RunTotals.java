@@ -3,12 +3,12 @@ package dev.weir.engine.gateway;
 import dev.weir.engine.execution.duckdb.RunProfile;
 
 /**
- * What a run took.
+ * The resources used by one query execution.
  *
- * @param rowsRead rows of the row groups that were read
+ * @param rowsRead rows in the row groups that were read
  * @param bytesRead compressed bytes of the column chunks that were read
- * @param bytesFetched that were not on this machine yet
- * @param cpuMicros of all threads of the SQL engine
+ * @param bytesFetched bytes downloaded because they were not cached locally
+ * @param cpuMicros CPU time summed over all DuckDB threads
  */
 public record RunTotals(long rowsRead, long bytesRead, long bytesFetched, long cpuMicros) {
 

@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The door for SQL of this node. It makes the context of each query, keeps track of it, and leaves
- * its life to {@link QueryLife}.
+ * This node's entry point for SQL. Creates the context of each query, tracks the query, and
+ * delegates its execution to {@link QueryLife}.
  */
 public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SqlGateway.class);
@@ -49,7 +49,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final long IDLE_THREAD_SECONDS = 30;
   private static final long CLOSE_SECONDS = 5;
 
-  /** The longest time that a query of a job may take. */
+  /** The longest timeout for a query of a background job. */
   private static final long JOB_MILLIS_MAX = Duration.ofHours(24).toMillis();
 
   private final QueryLife life;
@@ -63,15 +63,17 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   private final ThreadPoolExecutor workers;
 
   /**
-   * Starts the gateway of a node.
+   * Starts a node's gateway.
    *
-   * @param sessions resolves names
-   * @param clusters run queries; closed with the gateway
-   * @param commands what carries out statements that are not queries
-   * @param spool where results are kept
-   * @param shared results that outlive the process; null: there are none
-   * @param finished receives each statement at its end, on its thread; must not block
-   * @param allocator of everything in Arrow
+   * @param sessions resolves table and view names
+   * @param clusters run the queries; closed with the gateway
+   * @param commands runs statements that are not queries
+   * @param spool stores results
+   * @param shared the result cache in the object store, which outlives the process; null if
+   *     disabled
+   * @param finished receives each statement when it finishes, on the statement's thread; must not
+   *     block
+   * @param allocator allocates all Arrow buffers
    */
   public static SqlGateway start(
       EngineConfig config,
@@ -114,7 +116,8 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     this.clusters = clusters;
     this.metrics = metrics;
     this.timer = timer;
-    // One thread for each query that may run or wait: the queue is the admission's, which is fair.
+    // One thread per running or queued query. The executor has no queue, so that all queuing
+    // happens in admission control, which is fair.
     this.workers =
         new ThreadPoolExecutor(
             0,
@@ -140,8 +143,8 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       query.stopper().end();
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
-          "as many queries run and wait as the cluster takes",
-          "Try again in a moment, or give the cluster more nodes.",
+          "the limit on running and queued queries has been reached",
+          "Try again later, or add nodes to the cluster.",
           e);
     }
   }
@@ -190,12 +193,15 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       metrics.ended(last);
 
     } catch (RuntimeException e) {
-      // The query has ended all the same.
+      // A failure to record the query must not prevent it from finishing.
       LOG.error("query.not_noted query=" + last.id(), e);
     }
   }
 
-  /** The request of the context names the effective cluster, also if the client named none. */
+  /**
+   * Creates a query's context. Its request names the effective cluster even if the client named
+   * none.
+   */
   private QueryContext context(QueryRequest request, ClusterLimits limits) {
     long limit = longestMillis(request, limits);
     long asked = request.timeoutMillis();
@@ -205,7 +211,10 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
         QueryIds.next(), request.withCluster(limits.name()), now, now.plusMillis(millis));
   }
 
-  /** Nobody waits for a job, so it may take longer than what people run. */
+  /**
+   * Returns the longest allowed timeout. Background jobs may run longer than interactive queries,
+   * because no user is waiting.
+   */
   private static long longestMillis(QueryRequest request, ClusterLimits limits) {
     long limit = limits.timeoutMillis();
     return request.origin().kind() == Origin.Kind.JOB ? Math.max(limit, JOB_MILLIS_MAX) : limit;
@@ -226,13 +235,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     }
   }
 
-  /** The life of a query on this thread, whose end is always a final state. */
+  /** Executes a query on this thread and always leaves it in a final state. */
   private void live(TrackedQuery query, @Nullable BatchSink sink) {
     try {
       life.live(query, sink);
     } catch (WeirException e) {
       WeirException reason = query.stopper().reason();
-      // Whoever cancels is told that nothing happened, unless that is not known.
+      // Report a cancellation, which implies that nothing was committed, unless the outcome of the
+      // commit is unknown.
       boolean undecided = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
       QueryContext context = query.context();
       query.fail(
@@ -242,13 +252,13 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
               query.limits(),
               longestMillis(context.request(), query.limits())));
     } catch (Throwable e) {
-      // Whatever it is, the query must end and the process must live.
+      // Catch everything: the query must finish and the process must survive.
       LOG.error("query.defect query=" + query.id(), e);
       query.fail(
           new WeirException(
               e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,
-              "the query failed inside of Weir: " + e.getClass().getSimpleName(),
-              "The log has the details under query " + query.id() + ".",
+              "the query failed with an internal error: " + e.getClass().getSimpleName(),
+              "Search the server log for query " + query.id() + ".",
               e));
     } finally {
       query.stopper().end();
@@ -280,12 +290,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     return life.describe(context(request, check(request)));
   }
 
-  /** What is asked of each cluster now. */
+  /** Returns the current demand on each cluster. */
   public List<Demand> demand() {
     return demand(clusters);
   }
 
-  /** The state of every cluster of the warehouse, sorted by name. May call meta. */
+  /**
+   * Returns the state of every cluster of the warehouse, sorted by name. May call the meta service.
+   */
   public List<ClusterDirectory.Cluster> clusters() {
     return clusters.definitions().names().stream()
         .map(name -> clusters.find(name).demand())
@@ -300,7 +312,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
         .toList();
   }
 
-  /** Statements that were taken and have not ended, commands too. */
+  /** Returns the number of accepted statements that have not finished, including commands. */
   public int running() {
     return registry.runningCount();
   }
@@ -334,11 +346,13 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
           .stopper()
           .stop(
               new WeirException(
-                  ErrorCode.UNAVAILABLE, "the node is stopping", "Try again in a moment."));
+                  ErrorCode.UNAVAILABLE,
+                  "the node is shutting down",
+                  "Run the statement again in a few seconds."));
     }
   }
 
-  /** Stops what runs, and lets go of every result. */
+  /** Aborts running statements and releases all results. */
   @Override
   public void close() {
     abortRunning();

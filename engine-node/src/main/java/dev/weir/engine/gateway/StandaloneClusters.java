@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * queries in this process. Thread-safe.
  */
 public final class StandaloneClusters implements Clusters {
-  /** How soon queued queries benefit from a raised limit. */
+  /** Polling interval, which bounds how long queued queries take to benefit from a raised limit. */
   private static final long REFRESH_MILLIS = 200;
 
   private final ClusterDefinitions definitions;
   private final StatementRunner runner;
   private final EngineConfig.Admission defaults;
 
-  /** For commands, and for queries while there is no ComputeCluster. */
+  /** Used for commands, and for queries while no ComputeCluster exists. */
   private final Cluster shared;
 
   private final Map<String, Cluster> defined = new ConcurrentHashMap<>();
@@ -31,7 +31,9 @@ public final class StandaloneClusters implements Clusters {
           Thread.ofPlatform().daemon().name("cluster-limits").factory());
 
   /**
-   * @param runner closed with this
+   * Creates the clusters.
+   *
+   * @param runner closed with this object
    */
   public StandaloneClusters(
       EngineConfig config, ClusterDefinitions definitions, StatementRunner runner) {

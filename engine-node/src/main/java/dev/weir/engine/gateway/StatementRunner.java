@@ -4,31 +4,33 @@ import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
 import java.util.function.DoubleSupplier;
 
-/** Where queries run: in this process, or on the compute nodes of a cluster. Thread-safe. */
+/** Runs queries, either in this process or on the compute nodes of a cluster. Thread-safe. */
 public interface StatementRunner extends AutoCloseable {
 
-  /** Who follows one run. Called by the thread that runs it. */
+  /** Observes one execution. Called on the thread that runs the query. */
   interface Watcher {
-    /** Stops the run, from any thread. */
+    /** Returns the handle with which any thread can stop the execution. */
     Stopper stopper();
 
     /**
-     * The plan is made and the engine begins to run.
+     * Called when planning is complete and execution begins.
      *
-     * @param percent tells from any thread how much is done, 0 to 100, or -1
+     * @param percent supplies the progress from 0 to 100, or -1 if unknown; may be called from any
+     *     thread
      */
     void planned(PlanTotals totals, DoubleSupplier percent);
 
-    /** It has run to its end. Not called for a run that its sink has ended. */
+    /** Called when the execution completes. Not called if the sink stopped it early. */
     void ran(RunTotals totals);
   }
 
   /**
-   * Runs a query, EXPLAIN included, and hands its batches to {@code sink}.
+   * Runs a query or EXPLAIN and passes its batches to {@code sink}.
    *
-   * @throws dev.weir.contracts.error.WeirException the query's failure
-   * @throws IOException the sink's
-   * @throws NodeLostException when it says nothing about the query that it did not run to its end
+   * @throws dev.weir.contracts.error.WeirException if the query fails
+   * @throws IOException if the sink fails
+   * @throws NodeLostException if the execution failed for lack of a node rather than because of the
+   *     query
    */
   void run(StatementTask task, Watcher watcher, BatchSink sink)
       throws IOException, NodeLostException;

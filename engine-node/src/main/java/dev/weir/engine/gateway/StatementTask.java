@@ -8,11 +8,11 @@ import dev.weir.engine.session.QueryContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One query to run: all that its answer depends on is settled.
+ * A query that is ready to run, with every input of its result fixed.
  *
- * @param resolution what it reads, pinned and authorised
- * @param explainThreads what EXPLAIN PIPELINE is to show; 0: the threads of the engine
- * @param cluster the limits of its ComputeCluster; null if there is none
+ * @param resolution the relations that the query reads, pinned and authorized
+ * @param explainThreads the thread count for EXPLAIN PIPELINE to show; 0 for DuckDB's thread count
+ * @param cluster the limits of the query's ComputeCluster; null if there is none
  */
 public record StatementTask(
     QueryContext context,
@@ -25,7 +25,10 @@ public record StatementTask(
     return new StatementTask(context, statement, resolution, explainThreads, definition);
   }
 
-  /** Not what differs from run to run, such as {@code now()}, nor EXPLAIN. */
+  /**
+   * Returns whether the result is deterministic, which excludes EXPLAIN and functions such as
+   * {@code now()}.
+   */
   boolean isRepeatable() {
     return isRepeatable(statement, resolution);
   }

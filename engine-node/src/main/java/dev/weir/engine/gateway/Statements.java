@@ -10,20 +10,20 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import java.nio.charset.StandardCharsets;
 
-/** Statements by their text, parsed once. Bounded. Thread-safe. */
+/** A bounded cache of parsed statements, keyed by SQL text. Thread-safe. */
 final class Statements {
-  /** A tree of Jackson nodes takes about so many bytes for each char of its JSON. */
+  /** Approximate heap size of a Jackson tree per character of its JSON. */
   private static final int BYTES_PER_TREE_CHAR = 4;
 
   private static final int COMMAND_BYTES = 2_000;
 
-  /** A statement of one of the two kinds. */
+  /** A parsed statement: either a query or a command. */
   sealed interface Statement {}
 
-  /** One that the SQL engine answers. */
+  /** A query, which DuckDB executes. */
   record Query(ParsedStatement parsed) implements Statement {}
 
-  /** One that Weir carries out. */
+  /** A command, which Weir executes itself. */
   record Order(Command command) implements Statement {}
 
   private final CommandRunner commands;
@@ -43,7 +43,7 @@ final class Statements {
   }
 
   /**
-   * Refuses what is too long before anything reads it.
+   * Rejects an oversized statement before it is parsed.
    *
    * @throws WeirException STATEMENT_TOO_LARGE
    */
@@ -56,14 +56,14 @@ final class Statements {
       throw new WeirException(
           ErrorCode.STATEMENT_TOO_LARGE,
           "the statement is longer than " + bytesMax + " bytes",
-          "Put long lists of values into a table and join it.");
+          "Load long lists of values into a table and join with that table.");
     }
   }
 
   /**
-   * The statement of that text.
+   * Returns the parsed statement, from the cache if possible.
    *
-   * @throws WeirException SYNTAX_ERROR and whatever else the text is refused for
+   * @throws WeirException SYNTAX_ERROR, or any other error with which the parser rejects the text
    */
   Statement load(String sql) {
     return parsed.get(sql, this::parse);

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops one query, wherever it is: it interrupts the thread that waits and the engine that runs.
- * The engine forgets an interrupt that comes a moment too early, so it is asked again until the
- * query has left it. Thread-safe.
+ * Cancels one query in any phase by interrupting both its waiting thread and its DuckDB session.
+ * DuckDB loses an interrupt that arrives just before execution starts, so the interrupt is repeated
+ * until the query has ended. Thread-safe.
  */
 public final class Stopper {
   private static final long ASK_AGAIN_MILLIS = 20;
@@ -22,13 +22,15 @@ public final class Stopper {
   private boolean ended;
 
   /**
-   * @param timer asks again
+   * Creates the canceller.
+   *
+   * @param timer schedules the repeated interrupts
    */
   public Stopper(ScheduledExecutorService timer) {
     this.timer = timer;
   }
 
-  /** Stops it for {@code why}; the first reason counts. */
+  /** Stops the query with the given error. Only the first call has an effect. */
   public synchronized void stop(WeirException why) {
     if (ended || reason != null) {
       return;
@@ -53,9 +55,9 @@ public final class Stopper {
   }
 
   /**
-   * What stops it is to be thrown.
+   * Throws if the query has been stopped.
    *
-   * @throws WeirException the reason, when it was stopped
+   * @throws WeirException the reason for stopping
    */
   public synchronized void check() {
     if (reason != null) {
@@ -63,18 +65,18 @@ public final class Stopper {
     }
   }
 
-  /** What stopped it; null while nothing has. */
+  /** Returns the reason for stopping, or null if the query has not been stopped. */
   public synchronized @Nullable WeirException reason() {
     return reason;
   }
 
-  /** The calling thread may be interrupted from now on. */
+  /** Starts a section in which the calling thread may be interrupted. */
   public synchronized void enterWait() {
     check();
     waiter = Thread.currentThread();
   }
 
-  /** The calling thread is not interrupted any more; what came late is forgotten. */
+  /** Ends the interruptible section and clears any interrupt that arrived late. */
   public synchronized void leaveWait() {
     waiter = null;
     if (reason != null) {
@@ -83,21 +85,21 @@ public final class Stopper {
   }
 
   /**
-   * What runs now can be stopped.
+   * Registers the running session so that it can be cancelled.
    *
-   * @param cancel does so; called again and again, from any thread
+   * @param cancel cancels the session; may be called repeatedly and from any thread
    */
   public synchronized void enterSession(Runnable cancel) {
     session = cancel;
     check();
   }
 
-  /** Nothing runs any more. */
+  /** Unregisters the running session. */
   public synchronized void leaveSession() {
     session = null;
   }
 
-  /** Nothing is left to stop. */
+  /** Marks the query as finished and stops repeating interrupts. */
   public synchronized void end() {
     ended = true;
     if (again != null) {

@@ -10,7 +10,7 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Hands a result on, and keeps a copy of it as long as it is small. */
+/** Forwards a result and stores a copy of it unless it grows too large. */
 final class TeeSink implements BatchSink, AutoCloseable {
   private final BatchSink sink;
   private @Nullable ResultWriter copy;
@@ -49,7 +49,7 @@ final class TeeSink implements BatchSink, AutoCloseable {
     sink.end();
   }
 
-  /** The copy, with a reference for the caller, or null when the result was too large. */
+  /** Returns the copy, which the caller must close, or null if the result was too large. */
   @Nullable StoredResult finish(boolean truncated) throws IOException {
     return copy == null ? null : copy.finish(truncated);
   }

@@ -22,15 +22,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A query from submission to the end of its result's life. Thread-safe. */
+/** The state of a query from submission until its result expires. Thread-safe. */
 final class TrackedQuery implements QueryHandle {
-  /** Who follows is told something at least this often: proxies cut off what is silent. */
+  /** Subscribers get an update at least this often, because proxies close idle connections. */
   private static final long SILENCE_MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Of a statement's text in its status. */
+  /** Maximum length of the statement text in a status. */
   private static final int SQL_CHARS_MAX = 10_000;
 
-  /** Further warnings are replaced by one that says so. */
+  /** Warnings beyond this number are replaced by a single notice. */
   private static final int WARNINGS_MAX = 100;
 
   private final QueryContext context;
@@ -52,12 +52,15 @@ final class TrackedQuery implements QueryHandle {
   private volatile @Nullable WeirException failure;
   private volatile @Nullable StoredResult result;
 
-  /** What of the progress was told last, and when. Of the thread that calls tellNews alone. */
+  /** The progress last published, and when. Accessed only by the thread that publishes progress. */
   private @Nullable Progress told;
 
   private long toldNanos = System.nanoTime();
 
-  /** What people see move while a query runs; clocks of their own tell them the time. */
+  /**
+   * The values whose change triggers an update. Elapsed time is excluded because clients compute it
+   * themselves.
+   */
   private record Progress(double percent, long rowsRead, long rowsReturned, long bytesReturned) {
     static Progress of(QueryStats stats) {
       return new Progress(
@@ -66,9 +69,11 @@ final class TrackedQuery implements QueryHandle {
   }
 
   /**
-   * @param use what it does with tables, which it tells before it has ended
-   * @param ended notes how the query has ended, before anybody is told: who sees the end finds it
-   *     noted. Must not fail
+   * Creates a query in the QUEUED state.
+   *
+   * @param use collects the query's table usage, which is complete before the query finishes
+   * @param ended records the final status before subscribers are notified, so that a client that
+   *     sees the final state also finds the record; must not throw
    */
   TrackedQuery(
       QueryContext context,
@@ -90,7 +95,7 @@ final class TrackedQuery implements QueryHandle {
     return context;
   }
 
-  /** The limits of its cluster at the time of submission. */
+  /** Returns the limits of the query's cluster at submission time. */
   ClusterLimits limits() {
     return limits;
   }
@@ -112,7 +117,7 @@ final class TrackedQuery implements QueryHandle {
     return context.queryId();
   }
 
-  /** Moves on, unless it has ended. */
+  /** Sets the state and notifies subscribers. */
   void moveTo(QueryState next) {
     state = next;
     tell();
@@ -122,7 +127,10 @@ final class TrackedQuery implements QueryHandle {
     kind = statementKind;
   }
 
-  /** From here on, the rows and errors depend on these relations instead of on the user. */
+  /**
+   * Records the resolved relations. From here on, access to the rows and errors is governed by
+   * these relations rather than by the submitting user.
+   */
   void resolved(Resolution resolution) {
     access = resolution.access(context.caller());
     rowCountsHidden = resolution.hasRowFilter();
@@ -139,7 +147,7 @@ final class TrackedQuery implements QueryHandle {
         warnings.size() < WARNINGS_MAX ? warning : "Further warnings are not shown.");
   }
 
-  /** Ends well. The query takes over the reference, when there is one. */
+  /** Finishes the query successfully, taking ownership of the result reference, if any. */
   void succeed(@Nullable StoredResult kept) {
     result = kept;
     if (kept != null) {
@@ -149,7 +157,7 @@ final class TrackedQuery implements QueryHandle {
     finish(QueryState.SUCCEEDED);
   }
 
-  /** Ends badly. */
+  /** Finishes the query as failed or cancelled. */
   void fail(WeirException e) {
     failure = e;
     finish(e.code() == ErrorCode.CANCELLED ? QueryState.CANCELLED : QueryState.FAILED);
@@ -164,7 +172,7 @@ final class TrackedQuery implements QueryHandle {
     end.countDown();
   }
 
-  /** Tells those who follow how it stands. */
+  /** Sends the current status to all subscribers. */
   void tell() {
     if (!listeners.isEmpty()) {
       QueryStatus status = status();
@@ -173,8 +181,9 @@ final class TrackedQuery implements QueryHandle {
   }
 
   /**
-   * Tells those who follow how a query that runs goes on, when it does, and that one that waits is
-   * still there. Hundreds may wait while a cluster starts: they cost nothing. Called by one thread.
+   * Notifies subscribers if a running query has progressed or a heartbeat is due. Queued queries
+   * only send heartbeats, so hundreds can wait cheaply while a cluster starts. Must be called by a
+   * single thread.
    */
   void tellNews() {
     if (listeners.isEmpty() || state.isFinal()) {
@@ -196,7 +205,7 @@ final class TrackedQuery implements QueryHandle {
 
   @Override
   public QueryStatus status() {
-    // The state first: what belongs to a final state was written before it.
+    // Read the state first: the fields of a final state are written before the state itself.
     return status(state);
   }
 
@@ -229,7 +238,8 @@ final class TrackedQuery implements QueryHandle {
   public Subscription follow(Consumer<QueryStatus> listener) {
     OnceFinal once = new OnceFinal(listener);
     listeners.add(once);
-    // Added first: a query that ends behind this status tells the listener itself.
+    // The listener is added before this call, so it cannot miss the final status of a query that
+    // finishes concurrently.
     once.accept(status());
     return () -> {
       once.close();
@@ -267,13 +277,17 @@ final class TrackedQuery implements QueryHandle {
     if (stored == null) {
       throw new WeirException(
           ErrorCode.QUERY_NOT_FOUND,
-          state.isFinal() ? "the result of the query has expired" : "the query has not ended",
-          state.isFinal() ? "Run it again." : "Follow it until its state is SUCCEEDED.");
+          state.isFinal() ? "the result of the query has expired" : "the query has not finished",
+          state.isFinal()
+              ? "Run the query again."
+              : "Wait until the query's state is SUCCEEDED before fetching its result.");
     }
     return stored.retain();
   }
 
-  /** Lets go of the result, which is then gone unless somebody else holds it. */
+  /**
+   * Releases the query's reference to its result, which is deleted once no other references remain.
+   */
   void expire() {
     StoredResult stored = result;
     result = null;
@@ -282,7 +296,7 @@ final class TrackedQuery implements QueryHandle {
     }
   }
 
-  /** Calls in order, and nothing after the final status. */
+  /** Serializes calls to a listener and suppresses any after the final status. */
   private static final class OnceFinal implements Consumer<QueryStatus> {
     private final Consumer<QueryStatus> listener;
     private boolean done;

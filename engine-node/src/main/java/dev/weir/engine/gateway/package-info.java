@@ -1,4 +1,7 @@
-/** Takes a statement from its arrival to its answer: result cache, queue, choice of nodes, run. */
+/**
+ * Takes a statement from submission to result: result cache, admission queue, node selection and
+ * execution.
+ */
 @NullMarked
 package dev.weir.engine.gateway;
 

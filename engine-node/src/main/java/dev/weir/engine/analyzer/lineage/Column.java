@@ -3,16 +3,17 @@ package dev.weir.engine.analyzer.lineage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of something in FROM, or of an answer.
+ * A column of a FROM item or of a query result, during lineage analysis.
  *
- * @param relation by which name it can be told from others; empty: by none
- * @param name null when the engine makes one up
- * @param value what is in it
- * @param merged whether only its full name means it: a join shows it together with another one
+ * @param relation the qualifier by which the column can be referenced; empty if none
+ * @param name null if DuckDB generates the name
+ * @param value the lineage of the column's values
+ * @param merged whether a join merged the column with another, so that only a qualified name refers
+ *     to it
  */
 record Column(String relation, @Nullable String name, Value value, boolean merged) {
 
-  /** One of an answer. */
+  /** Creates an unqualified result column. */
   static Column of(@Nullable String name, Value value) {
     return new Column("", name, value, false);
   }
