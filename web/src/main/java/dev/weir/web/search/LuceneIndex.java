@@ -35,8 +35,8 @@ import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.store.FSDirectory;
 
 /**
- * The index of one process, in a folder that goes with it: it is made anew from the database and
- * the catalog. Thread-safe.
+ * A per-process search index in a temporary directory. It is rebuilt from the database and the
+ * catalog after a restart. Thread-safe.
  */
 final class LuceneIndex implements SearchIndex {
   private static final String FOLDER = "weir-search-";
@@ -60,7 +60,10 @@ final class LuceneIndex implements SearchIndex {
     this.searchers = new SearcherManager(writer, null);
   }
 
-  /** An empty one in a folder of its own; those of processes that were killed are deleted. */
+  /**
+   * Opens an empty index in a new directory, and deletes the indexes left by processes that no
+   * longer exist.
+   */
   static LuceneIndex open() {
     try {
       Path parent = Path.of(System.getProperty("java.io.tmpdir"));
@@ -131,7 +134,7 @@ final class LuceneIndex implements SearchIndex {
       if (objects.isEmpty()) {
         writer.deleteDocuments(all);
       } else {
-        // Lucene adds all of them and deletes the others in one step.
+        // Lucene adds the new documents and deletes the old ones atomically.
         writer.updateDocuments(all, documents);
       }
       stamps.put(tenant, written);

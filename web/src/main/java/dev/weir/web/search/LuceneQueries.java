@@ -13,13 +13,13 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.WildcardQuery;
 
-/** What people look for as Lucene is asked for it. Pure. */
+/** Builds Lucene queries from search text. Pure functions. */
 final class LuceneQueries {
   static final String SLUG = "slug";
 
   private LuceneQueries() {}
 
-  /** All of the words, each in any of its ways. */
+  /** Matches entries that contain every word, each under any match rule. */
   static Query all(List<String> words) {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     words.forEach(word -> all.add(word(word), Occur.MUST));
@@ -44,7 +44,7 @@ final class LuceneQueries {
         way.weight());
   }
 
-  /** A part of a qualified name; nothing is called as a text without a dot. */
+  /** Matches a substring of a qualified name. Text without a dot matches nothing. */
   static Query slug(String text) {
     String pattern = SearchWords.slugPattern(text);
     return pattern.isEmpty()

@@ -28,16 +28,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what an index has of one tenant as the database and the catalog are: before each search it
- * writes what has changed, by this server or another one. Thread-safe.
+ * Synchronizes one tenant's search index with the database and the catalog. Before each search it
+ * indexes the changes made by this or any other server. Thread-safe.
  */
 final class SearchContents {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String TABLES = "table/";
 
   /**
-   * Part of every stamp. Add one when entries are made in another way: then an index that outlives
-   * this version of Weir gets the new ones.
+   * Format version included in every stamp. Increment it when the entry format changes, so that
+   * persistent indexes are rewritten.
    */
   private static final String FORM = "1-";
 
@@ -46,13 +46,13 @@ final class SearchContents {
   private final ContentIndex content;
   private final ContentRepository repository;
 
-  /** A table with its stamp, which takes longer to make than two tables to compare. */
+  /** A table with its cached stamp. Comparing tables is cheaper than recomputing the stamp. */
   private record StampedTable(CatalogTable table, String stamp) {}
 
-  /** By {@code namespace.table}; guarded by this, as all below. */
+  /** Keyed by {@code namespace.table}. This and the following fields are guarded by this. */
   private final Map<String, StampedTable> stampedTables = new HashMap<>();
 
-  /** What was compared last, and is in the index since then. */
+  /** The content lists that were last synchronized to the index. */
   private List<List<ContentSummary>> comparedContent = List.of(List.of());
 
   private Map<String, String> comparedStamps = Map.of();
@@ -68,14 +68,14 @@ final class SearchContents {
   /**
    * Brings the index up to date.
    *
-   * @param visible what somebody may know of the catalog; what others may, the index keeps
+   * @param visible one user's view of the catalog; entries for tables outside it are retained
    */
   synchronized void update(CatalogAnswer visible) {
     Map<String, String> stamps = index.stamps(tenant);
     List<List<ContentSummary>> all = content.held(tenant);
     List<SearchObject> objects = tables(visible);
     List<SearchObject> changed = new ArrayList<>();
-    // Both are the same objects until something may have changed: most searches compare no content.
+    // The caches return the same instances until they reload, so most searches skip the comparison.
     boolean same =
         stamps == comparedStamps
             && all.getFirst() == comparedContent.getFirst()
@@ -101,9 +101,9 @@ final class SearchContents {
   }
 
   /**
-   * Writes all of it anew, while searches find what was there.
+   * Rebuilds the tenant's index. Searches use the old entries until it completes.
    *
-   * @return how many objects there are
+   * @return the number of indexed objects
    */
   synchronized int rebuild(CatalogAnswer everything) {
     List<SearchObject> objects = tables(everything);
@@ -112,7 +112,7 @@ final class SearchContents {
     return objects.size();
   }
 
-  /** Dashboards, notebooks, and the people who made them. */
+  /** Returns the search objects for dashboards, notebooks and their owners. */
   private List<SearchObject> content(List<List<ContentSummary>> all) {
     List<SearchObject> objects = new ArrayList<>();
     Map<String, Integer> people = new TreeMap<>();
@@ -121,7 +121,7 @@ final class SearchContents {
       objects.add(
           new SearchObject(
               key(summary.key()),
-              // A deleted object may be made again, with the same versions.
+              // Include the creation time because a recreated object reuses version numbers.
               FORM + summary.createdEpochMillis() + "-" + summary.version(),
               () -> repository.find(summary.key()).map(SearchContents::entries).orElse(List.of())));
     }
@@ -182,7 +182,7 @@ final class SearchContents {
     return entries;
   }
 
-  /** Description, tags and owner of a table or column as one text, to be searched. */
+  /** Joins the description, tags and owner of a table or column into one searchable string. */
   private static String words(
       @Nullable String doc, @Nullable List<String> tags, @Nullable String owner) {
     return Stream.of(doc, tags == null ? null : String.join(", ", tags), owner)
@@ -242,7 +242,7 @@ final class SearchContents {
     try {
       return JSON.readTree(stored.resource());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored resource is not JSON", e);
+      throw new IllegalStateException("a stored resource is not valid JSON", e);
     }
   }
 }

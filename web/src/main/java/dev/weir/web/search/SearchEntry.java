@@ -3,16 +3,14 @@ package dev.weir.web.search;
 import dev.weir.web.api.HitKind;
 
 /**
- * Something that can be found.
+ * A searchable item: an object, or one of its charts, cells or columns.
  *
- * @param kind what it is
- * @param object slug of the dashboard or notebook, {@code namespace.table}, or the name of a person
- * @param part chart, cell or column of it; empty when it is the object itself
- * @param title for people
- * @param detail small print beside the title
- * @param body text that is searched too; may be empty
- * @param owner who made the object; empty for tables
- * @param updatedEpochMillis when the object last changed; 0 for tables and people
+ * @param object a dashboard or notebook slug, {@code namespace.table}, or a user name
+ * @param part name of the chart, cell or column; empty for the object itself
+ * @param detail secondary text shown next to the title
+ * @param body additional searchable text; may be empty
+ * @param owner the user who created the object; empty for tables
+ * @param updatedEpochMillis time of the object's last change; 0 for tables and users
  */
 public record SearchEntry(
     HitKind kind,
@@ -24,7 +22,7 @@ public record SearchEntry(
     String owner,
     long updatedEpochMillis) {
 
-  /** As the API names it. */
+  /** Returns the identifier used in the API. */
   public String slug() {
     return kind == HitKind.COLUMN ? object + "." + part : object;
   }

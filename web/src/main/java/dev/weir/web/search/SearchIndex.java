@@ -7,28 +7,31 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Words of everything that can be found, each tenant's apart. Every implementation passes {@code
- * SearchIndexContractTest}. Thread-safe. Where it is a server's, each call may end with a {@link
- * WeirException} UNAVAILABLE.
+ * A full-text index, partitioned by tenant. Every implementation must pass {@code
+ * SearchIndexContractTest}. Thread-safe. With a remote index, any call may throw a {@link
+ * WeirException} with code UNAVAILABLE.
  */
 public interface SearchIndex extends AutoCloseable {
-  /** More is not looked through for those that a caller may see. */
+  /** Maximum number of matches retrieved before filtering by the caller's permissions. */
   int MATCHES_MAX = 500;
 
-  /** What it has of a tenant: the stamps that objects were written with, by key. */
+  /** Returns the stamps of the tenant's indexed objects, by key. */
   Map<String, String> stamps(String tenant);
 
-  /** Writes objects in the place of what was there under their keys; then they are found. */
+  /** Adds or replaces objects by key. They are searchable when this method returns. */
   void write(String tenant, List<SearchObject> objects);
 
-  /** Puts these objects in the place of all of a tenant's, which are found until then. */
+  /**
+   * Replaces all of a tenant's objects. The old objects remain searchable until the replacement
+   * completes.
+   */
   void replace(String tenant, List<SearchObject> objects);
 
   /**
-   * What has all words of a text, written nearly so.
+   * Finds entries that match all words of the text, tolerating typos.
    *
-   * @param owner only what they made; empty: everybody's
-   * @param choose of the matches, the best first, those that are wanted
+   * @param owner restricts results to this user's objects; empty for no restriction
+   * @param choose selects the results to return from the matches, which are ordered best first
    */
   List<Marked> find(String tenant, String owner, String text, UnaryOperator<List<Match>> choose);
 
@@ -36,14 +39,14 @@ public interface SearchIndex extends AutoCloseable {
   void close();
 
   /**
-   * Something that answers a search.
+   * A search match.
    *
-   * @param document its number in the index, as long as the search goes on
-   * @param entry maybe without its body
-   * @param score higher is better
+   * @param document the document number, valid only during the search
+   * @param entry the entry, possibly without its body
+   * @param score relevance; higher is better
    */
   record Match(int document, SearchEntry entry, float score) {}
 
-  /** A match with what was found in its texts. */
+  /** A match with its title and excerpt highlighted. */
   record Marked(SearchEntry entry, List<TextPart> title, List<TextPart> excerpt) {}
 }

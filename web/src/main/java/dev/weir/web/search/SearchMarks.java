@@ -12,11 +12,16 @@ import org.apache.lucene.search.highlight.InvalidTokenOffsetsException;
 import org.apache.lucene.search.highlight.QueryScorer;
 import org.apache.lucene.search.highlight.SimpleFragmenter;
 
-/** Marks in texts what was looked for, whichever index found them. For one thread. */
+/**
+ * Highlights search words in results, independently of the index implementation. Not thread-safe.
+ */
 public final class SearchMarks {
   private static final int EXCERPT_LETTERS = 90;
 
-  /** Around what was found, until it is cut into parts. No text that people write has them. */
+  /**
+   * Control characters that delimit a match until the text is split into segments. Normal text does
+   * not contain them.
+   */
   private static final char BEGIN = '\u0002';
 
   private static final char END = '\u0003';
@@ -24,13 +29,15 @@ public final class SearchMarks {
   private final Query wanted;
 
   /**
-   * @param words that were looked for
+   * Creates a highlighter.
+   *
+   * @param words the words that were searched for
    */
   public SearchMarks(List<String> words) {
     this.wanted = LuceneQueries.all(words);
   }
 
-  /** The entry, which has its body, with what was found in it. */
+  /** Highlights the title and an excerpt of an entry, which must include its body. */
   public SearchIndex.Marked mark(SearchEntry entry) {
     List<TextPart> title = parts(SearchWords.NAME, entry.title(), Integer.MAX_VALUE);
     return new SearchIndex.Marked(
@@ -39,7 +46,7 @@ public final class SearchMarks {
         parts(SearchWords.BODY, entry.body(), EXCERPT_LETTERS));
   }
 
-  /** The piece of a text that has most of what is wanted; empty when it has nothing. */
+  /** Returns the best-matching fragment of the text, or an empty list if nothing matches. */
   private List<TextPart> parts(String field, String text, int letters) {
     Highlighter highlighter =
         new Highlighter(
@@ -52,7 +59,8 @@ public final class SearchMarks {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InvalidTokenOffsetsException e) {
-      throw new IllegalStateException("plain text has the length of its text", e);
+      throw new IllegalStateException(
+          "token offsets exceed the text; normalization must preserve its length", e);
     }
   }
 

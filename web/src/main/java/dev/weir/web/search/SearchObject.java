@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A dashboard, notebook, table or person with everything of it that can be found.
+ * A dashboard, notebook, table or user with its search entries.
  *
- * @param key names it within its tenant
- * @param stamp another one whenever its entries may be others
- * @param entries made when they are written; none: the object is gone
+ * @param key unique within the tenant
+ * @param stamp a version string that changes whenever the entries may have changed
+ * @param entries computed lazily when indexing; empty if the object was deleted
  */
 public record SearchObject(String key, String stamp, Supplier<List<SearchEntry>> entries) {
 
-  /** One that an index forgets. */
+  /** Creates a tombstone that removes the object from an index. */
   static SearchObject gone(String key) {
     return new SearchObject(key, "", List::of);
   }

@@ -2,9 +2,9 @@ package dev.weir.web.search;
 
 import java.util.Locale;
 
-/** How well a name answers what somebody types. Pure. */
+/** Ranks how well a name matches the search text. Pure functions. */
 final class SearchRank {
-  /** It does not. */
+  /** The rank of a name that does not match. */
   static final int NONE = 100;
 
   private static final int EQUAL = 0;
@@ -16,9 +16,11 @@ final class SearchRank {
   private SearchRank() {}
 
   /**
-   * @param name as it is
-   * @param wanted in lower case
-   * @return lower is better; {@link #NONE} when it does not match
+   * Ranks a name.
+   *
+   * @param name the name, in any case
+   * @param wanted the search text, in lowercase
+   * @return the rank, where lower is better; {@link #NONE} if the name does not match
    */
   static int of(String name, String wanted) {
     String text = name.toLowerCase(Locale.ROOT);

@@ -2,13 +2,16 @@ package dev.weir.web.search;
 
 import dev.weir.contracts.error.WeirException;
 
-/** An index that a server keeps for all web servers. It may be away at any time. */
+/**
+ * A search index on an external server, shared by all web servers. It may become unavailable at any
+ * time.
+ */
 public interface SearchServer extends SearchIndex {
 
   /**
-   * Which product it is, asked just now.
+   * Queries the server for its product name and version.
    *
-   * @throws WeirException UNAVAILABLE with what is wrong
+   * @throws WeirException UNAVAILABLE with the cause
    */
   String product();
 

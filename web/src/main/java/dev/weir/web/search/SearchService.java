@@ -26,13 +26,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The palette's search over what the caller may know of. A chart or cell is found by those who may
- * know of every table that its dashboard or notebook reads. Thread-safe.
+ * Implements command palette search over the objects visible to the caller. A chart or cell is
+ * returned only if the caller can see every table that its dashboard or notebook reads.
+ * Thread-safe.
  */
 public final class SearchService implements AutoCloseable {
   private static final int LIMIT_MAX = 100;
 
-  /** What is in something comes after what is called so. */
+  /** Rank penalty that sorts charts and cells after whole objects with the same name. */
   private static final int PART = 5;
 
   private static final double MONTH_MILLIS = Duration.ofDays(30).toMillis();
@@ -43,7 +44,9 @@ public final class SearchService implements AutoCloseable {
   private final @Nullable SharedIndex shared;
 
   /**
-   * @param server has the index of all web servers; null: this one's own is enough
+   * Creates the service.
+   *
+   * @param server the index shared by all web servers; null to use only a local index
    */
   public SearchService(
       CatalogService catalog,
@@ -57,17 +60,17 @@ public final class SearchService implements AutoCloseable {
   }
 
   /**
-   * The best hits, best first. An empty text finds dashboards, notebooks and tables.
+   * Returns the best hits in rank order. Empty text lists dashboards, notebooks and tables.
    *
-   * @param text words, nearly as they are written; {@code @ana} before them looks only through what
-   *     Ana made
-   * @throws WeirException BAD_REQUEST for a limit out of range
+   * @param text the search words, with typos tolerated; a prefix such as {@code @ana} restricts
+   *     results to that user's objects
+   * @throws WeirException BAD_REQUEST if the limit is out of range
    */
   public List<SearchHit> search(Caller caller, String text, int limit) {
     if (limit < 1 || limit > LIMIT_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'limit' is " + limit + ".",
+          "'limit' is out of range: " + limit + ".",
           "Use a number from 1 to " + LIMIT_MAX + ".");
     }
     Visible visible = visible(caller);
@@ -94,9 +97,9 @@ public final class SearchService implements AutoCloseable {
   }
 
   /**
-   * Writes the index of the caller's tenant anew, while searches find what was there.
+   * Rebuilds the index of the caller's tenant. Searches use the old entries until it completes.
    *
-   * @throws WeirException PERMISSION_DENIED; UNAVAILABLE when the server of the index is
+   * @throws WeirException PERMISSION_DENIED, or UNAVAILABLE if the search server is unreachable
    */
   public SearchRebuild rebuild(Caller caller) {
     if (!caller.admin()) {
@@ -112,7 +115,7 @@ public final class SearchService implements AutoCloseable {
             : shared.rebuild(caller.tenant(), everything));
   }
 
-  /** The index that all web servers share; none: each has one of its own. */
+  /** Returns the index shared by all web servers, or empty if each uses only its local index. */
   public Optional<SharedIndex> shared() {
     return Optional.ofNullable(shared);
   }
@@ -136,7 +139,7 @@ public final class SearchService implements AutoCloseable {
   }
 
   private record Ranked(SearchIndex.Match match, int rank) {
-    /** Among those that only have the words somewhere, the likelier and the newer. */
+    /** Combines relevance and recency to order matches whose names do not match. */
     double worth() {
       double months =
           (System.currentTimeMillis() - match.entry().updatedEpochMillis()) / MONTH_MILLIS;
@@ -152,7 +155,10 @@ public final class SearchService implements AutoCloseable {
           .thenComparing(ranked -> ranked.match().entry().title())
           .thenComparing(ranked -> ranked.match().entry().slug());
 
-  /** By title or slug; a column only by its own name, or it would answer for its whole table. */
+  /**
+   * Ranks by title or slug. A column's slug counts only for qualified search text; otherwise a
+   * table name would match all its columns.
+   */
   private static int rank(SearchEntry entry, String wanted) {
     int byTitle = SearchRank.of(entry.title(), wanted);
     return switch (entry.kind()) {
@@ -226,7 +232,7 @@ public final class SearchService implements AutoCloseable {
     return new Visible(caller.tenant(), answer, tables, all);
   }
 
-  /** What a caller may know of. */
+  /** The objects that are visible to a caller. */
   private record Visible(
       String tenant,
       CatalogAnswer catalog,
@@ -253,7 +259,10 @@ public final class SearchService implements AutoCloseable {
       return new ContentKey(tenant, kind, entry.object());
     }
 
-    /** An index of all web servers may have, for a moment, a part that was removed. */
+    /**
+     * Also rejects outdated entries, because a shared index may briefly contain a removed chart or
+     * cell.
+     */
     private boolean hasPart(@Nullable ContentSummary summary, SearchEntry entry) {
       return summary != null
           && entry.updatedEpochMillis() >= summary.updatedEpochMillis()

@@ -11,24 +11,26 @@ import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.standard.StandardAnalyzer;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 
-/** How texts are cut into words, and in which ways a text has a word. Thread-safe. */
+/** Defines how search text is tokenized and how words are matched and weighted. Thread-safe. */
 public final class SearchWords {
-  /** Field with the words of names. */
+  /** Index field for names and titles. */
   public static final String NAME = "name";
 
-  /** Field with the words of longer texts. */
+  /** Index field for longer text. */
   public static final String BODY = "body";
 
-  /** Letters that a typo leaves alone at the beginning of a word. */
+  /** Number of leading characters that must match exactly in a fuzzy match. */
   public static final int TYPO_AFTER = 1;
 
-  /** The score of a text counts its best way, and this share of every other one. */
+  /**
+   * Tie-breaker: a word scores its best match rule plus this fraction of each other matching rule.
+   */
   public static final float OTHER_WAYS = 0.1f;
 
-  /** What a part of a qualified name counts. */
+  /** Weight of a substring match on a qualified name. */
   public static final float SLUG_WEIGHT = 8;
 
-  /** Cuts {@link #plain} texts into words in lower case; OpenSearch's "standard" does the same. */
+  /** Splits {@link #plain} text into lowercase words, like OpenSearch's "standard" analyzer. */
   static final Analyzer ANALYZER = new StandardAnalyzer();
 
   private static final int WORDS_MAX = 10;
@@ -37,7 +39,7 @@ public final class SearchWords {
 
   private SearchWords() {}
 
-  /** How a word of a text is like one that is wanted. */
+  /** How an indexed word matches a search word. */
   public enum Likeness {
     SAME,
     BEGINS,
@@ -46,14 +48,14 @@ public final class SearchWords {
   }
 
   /**
-   * A way in which an entry has a word.
+   * A rule for matching a search word.
    *
-   * @param field that has it
-   * @param weight what it counts
+   * @param field the index field to search
+   * @param weight the score boost
    */
   public record Way(Likeness likeness, String field, float weight) {}
 
-  /** Every way in which an entry may have the word. */
+  /** Returns all match rules that apply to the word. */
   public static List<Way> ways(String word) {
     List<Way> ways = new ArrayList<>();
     ways.add(new Way(Likeness.SAME, NAME, 8));
@@ -68,12 +70,12 @@ public final class SearchWords {
     return ways;
   }
 
-  /** How many letters may be wrong in a word that is {@link Likeness#MISSPELT}. */
+  /** Returns the maximum edit distance for a {@link Likeness#MISSPELT} match. */
   public static int typos(String word) {
     return word.length() >= TWO_TYPOS_FROM ? 2 : 1;
   }
 
-  /** The words of a text; of a long one the first. */
+  /** Tokenizes search text, ignoring words beyond the limit. */
   public static List<String> of(String text) {
     List<String> words = new ArrayList<>();
     try (TokenStream tokens = ANALYZER.tokenStream(NAME, plain(text))) {
@@ -90,22 +92,22 @@ public final class SearchWords {
   }
 
   /**
-   * A pattern for the slug where the text is part of a qualified name, as {@code flights.ori};
-   * empty for a text without a dot.
+   * Returns a wildcard pattern for a partial qualified name such as {@code flights.ori}, or an
+   * empty string if the text has no dot.
    */
   public static String slugPattern(String text) {
     String part = text.strip().toLowerCase(Locale.ROOT).replaceAll("[*?\\\\]", "\\\\$0");
     return part.indexOf('.') < 0 ? "" : "*" + part + "*";
   }
 
-  /** The text in which an entry's name is looked for. */
+  /** Returns the text to index in an entry's name field. */
   public static String name(SearchEntry entry) {
     return plain(entry.title() + " " + (entry.part().isEmpty() ? entry.object() : entry.part()));
   }
 
   /**
-   * The text with letters without their accents and with gaps in names such as {@code late_share};
-   * as long as the text, so that places in one are places in the other.
+   * Removes accents and replaces the separators in names such as {@code late_share} with spaces.
+   * Preserves the length, so that offsets remain valid in the original text.
    */
   public static String plain(String text) {
     StringBuilder plain = new StringBuilder(text.length());

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The index that all web servers share. It is looked after every few seconds, so that searches do
- * not wait for a server that does not answer. Thread-safe.
+ * The search index shared by all web servers. A health check runs every few seconds, so that
+ * searches do not wait for an unresponsive server. Thread-safe.
  */
 public final class SharedIndex implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedIndex.class);
@@ -28,18 +28,19 @@ public final class SharedIndex implements AutoCloseable {
   private final ScheduledExecutorService watch =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("search-watch").factory());
-  private volatile State state = new State(false, "It was not asked yet.");
+  private volatile State state = new State(false, "The search server has not been checked yet.");
 
   /**
-   * How the server is.
+   * The health of the search server.
    *
-   * @param answers whether searches go to it
-   * @param detail in plain words
+   * @param answers whether searches are sent to the server
+   * @param detail a human-readable description
    */
   public record State(boolean answers, String detail) {
     private static State away(WeirException reason) {
       return new State(
-          false, reason.getMessage() + " Meanwhile web servers search indexes of their own.");
+          false,
+          reason.getMessage() + " Web servers are using their local indexes until it recovers.");
     }
   }
 
@@ -67,12 +68,12 @@ public final class SharedIndex implements AutoCloseable {
     }
   }
 
-  /** As of a few seconds ago. */
+  /** Returns the result of the latest health check. */
   public State state() {
     return state;
   }
 
-  /** What is found; nothing, not even an empty list, when the server does not answer. */
+  /** Searches the shared index. Returns an empty Optional if the server is unavailable. */
   Optional<List<SearchIndex.Marked>> find(UpdatedIndex.Question question) {
     if (!state.answers()) {
       return Optional.empty();
@@ -89,7 +90,7 @@ public final class SharedIndex implements AutoCloseable {
   }
 
   /**
-   * As {@link SearchContents#rebuild}.
+   * See {@link SearchContents#rebuild}.
    *
    * @throws WeirException UNAVAILABLE
    */

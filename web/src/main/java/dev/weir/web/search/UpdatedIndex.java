@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** An index that is brought up to date before each search. Thread-safe. */
+/** Wraps a search index and synchronizes it before each search. Thread-safe. */
 final class UpdatedIndex implements AutoCloseable {
   private final SearchIndex index;
   private final ContentIndex content;
@@ -22,10 +22,9 @@ final class UpdatedIndex implements AutoCloseable {
   }
 
   /**
-   * What to look for.
+   * A search request. The last three components are the arguments of {@link SearchIndex#find}.
    *
-   * @param visible what the caller may know of the catalog
-   * @param owner as {@link SearchIndex#find} takes it, and the others
+   * @param visible the caller's view of the catalog
    */
   record Question(
       String tenant,
@@ -34,13 +33,13 @@ final class UpdatedIndex implements AutoCloseable {
       String words,
       UnaryOperator<List<SearchIndex.Match>> choose) {}
 
-  /** As {@link SearchIndex#find}. */
+  /** Synchronizes the index, then calls {@link SearchIndex#find}. */
   List<SearchIndex.Marked> find(Question question) {
     contents(question.tenant()).update(question.visible());
     return index.find(question.tenant(), question.owner(), question.words(), question.choose());
   }
 
-  /** As {@link SearchContents#rebuild}. */
+  /** See {@link SearchContents#rebuild}. */
   int rebuild(String tenant, CatalogAnswer everything) {
     return contents(tenant).rebuild(everything);
   }

@@ -1,4 +1,4 @@
-/** Finds dashboards, notebooks, what is in them, tables, columns and people. */
+/** Search across dashboards, notebooks, charts, cells, tables, columns and users. */
 @NullMarked
 package dev.weir.web.search;
 

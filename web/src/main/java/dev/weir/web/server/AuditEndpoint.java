@@ -17,7 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What was done in the tenant, for administrators. */
+/** REST endpoint for the tenant's audit log. Administrators only. */
 @Path("/api/v1/audit")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -30,20 +30,20 @@ public class AuditEndpoint {
     this.audit = audit;
   }
 
-  /** A page of the log. */
+  /** Returns a page of the audit log. */
   @GET
   @Operation(
       operationId = "listAudit",
-      summary = "What was done and what was refused, newest first; for administrators")
+      summary = "Lists performed and denied actions, newest first; administrators only")
   public AuditAnswer list(
       @Context ContainerRequestContext request,
-      @Parameter(description = "At most so many, up to 1000")
+      @Parameter(description = "Maximum number of entries, up to 1000")
           @QueryParam("limit")
           @DefaultValue("100")
           int limit,
-      @Parameter(description = "'next' of the answer before") @QueryParam("before")
+      @Parameter(description = "The 'next' cursor of the previous page") @QueryParam("before")
           @Nullable String before,
-      @Parameter(description = "Only what this user did") @QueryParam("user")
+      @Parameter(description = "Returns only this user's entries") @QueryParam("user")
           @Nullable String user) {
     return audit.list(Callers.of(request), user, before, limit);
   }

@@ -18,14 +18,13 @@ import jakarta.ws.rs.ext.Provider;
 import java.util.Set;
 
 /**
- * Finds out who asks, for every REST door of the process: by bearer token, and below {@code /api/}
- * also by the cookie of a browser. Open are only signing in itself, and {@code /metrics} and {@code
- * /healthz}, which scrapers and probes ask without a token and which name no data. Leaves the
- * caller in the request property {@link Callers#PROPERTY}.
+ * Authenticates every REST request of the process by bearer token or, under {@code /api/}, by
+ * session cookie, and stores the caller in the request property {@link Callers#PROPERTY}. Only
+ * sign-in, {@code /metrics} and {@code /healthz} are unauthenticated; scrapers and probes send no
+ * token, and those responses contain no user data.
  *
- * <p>A browser sends its cookie whoever made it ask, so a call that changes something must prove,
- * when it comes with a cookie, that it was made by the app: by the header {@code Sec-Fetch-Site:
- * same-origin}, which no script can set, or {@code X-Weir-Request}, which no other site may send.
+ * <p>To prevent CSRF, a modifying request authenticated by cookie must carry {@code Sec-Fetch-Site:
+ * same-origin}, which scripts cannot set, or {@code X-Weir-Request}, which other sites cannot send.
  */
 @Provider
 @Priority(Priorities.AUTHENTICATION)
@@ -36,7 +35,7 @@ public class AuthFilter implements ContainerRequestFilter {
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
   private static final Set<String> PROBED = Set.of("/metrics", "/healthz");
 
-  // Filters are made while the app is still being put together; the parts start later.
+  // Resolved lazily because filters are created before the components start.
   private final Instance<Authenticator> authenticator;
   private final Instance<SessionService> sessions;
   private final Instance<GuestService> guests;
@@ -84,8 +83,7 @@ public class AuthFilter implements ContainerRequestFilter {
     }
     throw new WeirException(
         ErrorCode.PERMISSION_DENIED,
-        "The request changes something, comes with a cookie, and does not prove that the app made"
-            + " it.",
+        "A modifying request authenticated by cookie must pass the CSRF check.",
         "Send the header '" + CSRF_HEADER + ": 1', or a bearer token instead of the cookie.");
   }
 

@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.Locale;
 
-/** The token in a header {@code Authorization}. */
+/** Extracts the bearer token from an {@code Authorization} header. */
 final class BearerToken {
   private static final String SCHEME = "bearer ";
   private static final int TOKEN_LENGTH_MAX = 4_000;
@@ -12,28 +12,30 @@ final class BearerToken {
   private BearerToken() {}
 
   /**
-   * @throws WeirException UNAUTHENTICATED when the header carries none
+   * Returns the token in the header.
+   *
+   * @throws WeirException UNAUTHENTICATED if the header has no well-formed bearer token
    */
   static String parse(String header) {
     if (!header.toLowerCase(Locale.ROOT).startsWith(SCHEME)) {
-      throw unauthenticated("The header Authorization is not of the scheme Bearer.");
+      throw unauthenticated("The Authorization header does not use the Bearer scheme.");
     }
     String token = header.substring(SCHEME.length()).trim();
     if (token.isEmpty() || token.length() > TOKEN_LENGTH_MAX) {
-      throw unauthenticated("The header Authorization carries no usable token.");
+      throw unauthenticated("The token in the Authorization header is empty or too long.");
     }
     return token;
   }
 
-  /** The refusal of a request that does not say who asks. */
+  /** Creates the error for a request without credentials. */
   static WeirException missing() {
-    return unauthenticated("The request carries no token.");
+    return unauthenticated("The request has no authentication token.");
   }
 
   private static WeirException unauthenticated(String what) {
     return new WeirException(
         ErrorCode.UNAUTHENTICATED,
         what,
-        "Send the header 'Authorization: Bearer TOKEN'; './weir token' prints one.");
+        "Send the header 'Authorization: Bearer TOKEN'. Run './weir token' to get a " + "token.");
   }
 }

@@ -11,13 +11,13 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Refuses bodies that no call needs before they are read into memory. Uploads are files and stream;
- * their door has limits of its own.
+ * Rejects oversized request bodies before they are read into memory. Uploads are exempt because
+ * they are streamed and have their own limits.
  */
 @Provider
 @Priority(Priorities.AUTHORIZATION)
 public class BodyLimitFilter implements ContainerRequestFilter {
-  /** Room for the largest statement and the largest resource. */
+  /** Large enough for the largest allowed statement or resource. */
   static final int BODY_BYTES_MAX = 32 * 1024 * 1024;
 
   private static final String UPLOADS = "/api/v1/uploads/";
@@ -38,11 +38,11 @@ public class BodyLimitFilter implements ContainerRequestFilter {
   private static WeirException tooLarge() {
     return new WeirException(
         ErrorCode.BODY_TOO_LARGE,
-        "The body is larger than " + BODY_BYTES_MAX / (1024 * 1024) + " MB.",
+        "The request body is larger than " + BODY_BYTES_MAX / (1024 * 1024) + " MB.",
         "Load files with './weir load'.");
   }
 
-  /** For bodies that do not say how long they are. */
+  /** Enforces the limit on bodies without a Content-Length. */
   private static final class LimitedStream extends InputStream {
     private final InputStream in;
     private long left = BODY_BYTES_MAX;

@@ -6,9 +6,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
-/** Where the authentication filter leaves the caller of a request, and where resources find it. */
+/** Provides endpoints with the caller that the authentication filter stored in the request. */
 public final class Callers {
-  /** The request property that holds the {@link Caller}. Every REST door of Weir reads it. */
+  /** The request property that holds the {@link Caller}. All of Weir's REST APIs read it. */
   public static final String PROPERTY = "weir.caller";
 
   private static final String BUILT_IN_ADMIN = "admin";
@@ -16,9 +16,9 @@ public final class Callers {
   private Callers() {}
 
   /**
-   * The caller of the request.
+   * Returns the authenticated caller.
    *
-   * @throws WeirException UNAUTHENTICATED when no filter has put one there
+   * @throws WeirException UNAUTHENTICATED if no filter has set a caller
    */
   public static Caller of(ContainerRequestContext request) {
     if (request.getProperty(PROPERTY) instanceof Caller caller) {
@@ -26,14 +26,14 @@ public final class Callers {
     }
     throw new WeirException(
         ErrorCode.UNAUTHENTICATED,
-        "The request carries no token.",
-        "Send the header 'Authorization: Bearer TOKEN'; './weir token' prints one.");
+        "The request has no authentication token.",
+        "Send the header 'Authorization: Bearer TOKEN'. Run './weir token' to get a " + "token.");
   }
 
   /**
-   * Whether the operator or the standalone reconciler sent the request. Both authenticate as the
-   * built-in administrator; the header is ignored for every other user, administrators included, so
-   * that they cannot hide a view from the audit log.
+   * Returns whether the operator or the standalone reconciler sent the request. Both authenticate
+   * as the built-in administrator. The header is ignored for all other users, including
+   * administrators, so that they cannot hide a view from the audit log.
    */
   static boolean isReconciler(ContainerRequestContext request) {
     Caller caller = of(request);

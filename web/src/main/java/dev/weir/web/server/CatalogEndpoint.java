@@ -37,7 +37,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What tables there are, and what is in them, as far as the caller may see. */
+/** REST endpoint for the tables and views that are visible to the caller. */
 @Path("/api/v1/catalog")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Catalog")
 public class CatalogEndpoint {
   private static final String REFUSED =
-      "Fails with IN_USE and their names when dashboards, notebooks or reports use it, unless forced.";
+      "Fails with IN_USE, naming the dependents, if dashboards, notebooks or reports "
+          + "use the table or column, unless force is true.";
 
   private final CatalogService catalog;
   private final TableService tables;
@@ -66,17 +67,17 @@ public class CatalogEndpoint {
     this.removals = removals;
   }
 
-  /** Namespaces, tables, views and columns. */
+  /** Lists namespaces, tables, views and columns. */
   @GET
-  @Operation(operationId = "readCatalog", summary = "Namespaces, tables, views and columns")
+  @Operation(operationId = "readCatalog", summary = "Lists namespaces, tables, views and columns")
   public CatalogAnswer read(@Context ContainerRequestContext request) {
     return catalog.read(Callers.of(request));
   }
 
-  /** One table or view. */
+  /** Returns the details of a table or view. */
   @GET
   @Path("/{namespace}/{table}")
-  @Operation(operationId = "readTable", summary = "One table or view; the visit is noted")
+  @Operation(operationId = "readTable", summary = "Returns a table or view and records the visit")
   public TableAnswer readTable(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -86,7 +87,7 @@ public class CatalogEndpoint {
         : tables.read(Callers.of(request), namespace, table);
   }
 
-  /** Changes what is said of a table or view. */
+  /** Updates the description, owner and tags of a table or view. */
   @PATCH
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{namespace}/{table}")
@@ -94,8 +95,8 @@ public class CatalogEndpoint {
       operationId = "describeTable",
       summary = "Changes the description, owner and tags of a table or view and its columns",
       description =
-          "What is left out stays as it is, an empty text or list goes."
-              + " For those who may change the table; the answer is the table as it is then.")
+          "Omitted fields are unchanged, and an empty string or list clears a field. "
+              + "Requires the ALTER privilege. Returns the updated table.")
   public TableAnswer describeTable(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -135,10 +136,12 @@ public class CatalogEndpoint {
     removals.drop(Callers.of(request), namespace, table, column, force);
   }
 
-  /** The snapshots of a table, newest first. */
+  /** Lists the snapshots of a table, newest first. */
   @GET
   @Path("/{namespace}/{table}/snapshots")
-  @Operation(operationId = "listSnapshots", summary = "The snapshots of a table, newest first")
+  @Operation(
+      operationId = "listSnapshots",
+      summary = "Lists the snapshots of a table, newest first")
   public List<SnapshotEntry> listSnapshots(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -147,10 +150,10 @@ public class CatalogEndpoint {
     return tables.listSnapshots(Callers.of(request), namespace, table, limit);
   }
 
-  /** The data files of a snapshot. */
+  /** Lists the data files of a snapshot. */
   @GET
   @Path("/{namespace}/{table}/files")
-  @Operation(operationId = "listFiles", summary = "The data files of a snapshot")
+  @Operation(operationId = "listFiles", summary = "Lists the data files of a snapshot")
   public List<FileEntry> listFiles(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -160,13 +163,13 @@ public class CatalogEndpoint {
     return tables.listFiles(Callers.of(request), namespace, table, limit, snapshot);
   }
 
-  /** The first rows of a table or view. */
+  /** Returns the first rows of a table or view. */
   @GET
   @Path("/{namespace}/{table}/sample")
-  @Operation(operationId = "readSample", summary = "The first rows of a table or view")
+  @Operation(operationId = "readSample", summary = "Returns the first rows of a table or view")
   @APIResponse(
       responseCode = "200",
-      description = "The rows",
+      description = "The sample rows",
       content = @Content(schema = @Schema(implementation = RowsAnswer.class)))
   public Response readSample(
       @Context ContainerRequestContext request,
@@ -176,12 +179,12 @@ public class CatalogEndpoint {
     return RowsResponse.of(tables.sample(Callers.of(request), namespace, table, limit));
   }
 
-  /** Where a table comes from and what is made of it. */
+  /** Returns the upstream and downstream lineage of a table. */
   @GET
   @Path("/{namespace}/{table}/lineage")
   @Operation(
       operationId = "readLineage",
-      summary = "Where a table comes from and what is made of it")
+      summary = "Returns the upstream and downstream lineage of a table")
   public LineageAnswer readLineage(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -190,12 +193,12 @@ public class CatalogEndpoint {
     return lineage.read(Callers.of(request), namespace, table, depth);
   }
 
-  /** Who and what reads a table. */
+  /** Returns the users, objects and queries that read a table. */
   @GET
   @Path("/{namespace}/{table}/readers")
   @Operation(
       operationId = "readReaders",
-      summary = "Who and what has read a table in the last 30 days")
+      summary = "Returns the users, objects and queries that read a table in the last 30 days")
   public TableReadersAnswer readReaders(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,

@@ -12,7 +12,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The ComputeClusters that a statement can name. */
+/** REST endpoint for the ComputeClusters on which statements can run. */
 @Path("/api/v1/clusters")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -25,9 +25,9 @@ public class ClusterEndpoint {
     this.clusters = clusters;
   }
 
-  /** Every cluster, sorted by name. */
+  /** Lists all clusters, sorted by name. */
   @GET
-  @Operation(operationId = "listClusters", summary = "The ComputeClusters, sorted by name")
+  @Operation(operationId = "listClusters", summary = "Lists the ComputeClusters, sorted by name")
   public List<ClusterSummary> list() {
     return clusters.list();
   }

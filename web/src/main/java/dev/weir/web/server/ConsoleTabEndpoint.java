@@ -20,7 +20,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The tabs of the caller's SQL console, the same in every browser. */
+/**
+ * REST endpoint for the caller's SQL console tabs, which are stored on the server and shared across
+ * browsers.
+ */
 @Path("/api/v1/console/tabs")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -33,18 +36,18 @@ public class ConsoleTabEndpoint {
     this.console = console;
   }
 
-  /** Every tab, in order. */
+  /** Lists the caller's tabs in order. */
   @GET
-  @Operation(operationId = "listConsoleTabs", summary = "The tabs of your console, in order")
+  @Operation(operationId = "listConsoleTabs", summary = "Lists your console tabs in order")
   public List<ConsoleTab> list(@Context ContainerRequestContext request) {
     return console.listTabs(Callers.of(request));
   }
 
-  /** Keeps a tab. */
+  /** Creates or updates a tab. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{id}")
-  @Operation(operationId = "putConsoleTab", summary = "Keeps a tab of your console")
+  @Operation(operationId = "putConsoleTab", summary = "Creates or updates a console tab")
   public void put(
       @Context ContainerRequestContext request,
       @PathParam("id") String id,
@@ -52,10 +55,10 @@ public class ConsoleTabEndpoint {
     console.putTab(Callers.of(request), id, tab);
   }
 
-  /** Forgets a tab. */
+  /** Deletes a tab. */
   @DELETE
   @Path("/{id}")
-  @Operation(operationId = "deleteConsoleTab", summary = "Closes a tab of your console")
+  @Operation(operationId = "deleteConsoleTab", summary = "Closes a console tab")
   public void delete(@Context ContainerRequestContext request, @PathParam("id") String id) {
     console.deleteTab(Callers.of(request), id);
   }

@@ -5,13 +5,13 @@ import dev.weir.web.search.SearchWords;
 import java.util.Locale;
 
 /**
- * An entry as OpenSearch has it.
+ * The OpenSearch document for a search entry.
  *
- * @param entry as it is; OpenSearch does not look into it
- * @param owner of the entry
- * @param slug of the entry, in small letters
- * @param name in which words of names are looked for
- * @param body in which words of longer texts are looked for
+ * @param entry the original entry, stored but not indexed
+ * @param owner the entry's owner
+ * @param slug the entry's slug in lowercase
+ * @param name normalized text of the name field
+ * @param body normalized text of the body field
  */
 record EntryDocument(SearchEntry entry, String owner, String slug, String name, String body) {
   static final String ENTRY = "entry";

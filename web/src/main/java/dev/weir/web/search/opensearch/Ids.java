@@ -5,20 +5,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Names for OpenSearch, which takes neither every letter nor long ones. Pure. */
+/**
+ * Derives OpenSearch IDs and index names, which have character and length restrictions. Pure
+ * functions.
+ */
 final class Ids {
   private static final int LETTERS = 32;
 
   private Ids() {}
 
-  /** Another one for every text. */
+  /** Returns a truncated SHA-256 hash of the text in hexadecimal. */
   static String of(String text) {
     try {
       byte[] digest =
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest).substring(0, LETTERS);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 }

@@ -1,11 +1,12 @@
 package dev.weir.web.search.opensearch;
 
 /**
- * Says that all entries of an object are there; written after them.
+ * A marker document, written after an object's entries, that records that they are completely
+ * indexed.
  *
- * @param key of the object
- * @param stamp of the object
- * @param entries how many it has
+ * @param key the object's key
+ * @param stamp the object's stamp
+ * @param entries number of entries
  */
 record ObjectDocument(String key, String stamp, int entries) {
   static final String KEY = "key";

@@ -14,8 +14,8 @@ import org.opensearch.client.opensearch.core.bulk.BulkOperation;
 import org.opensearch.client.opensearch.core.bulk.BulkResponseItem;
 
 /**
- * Writes objects to an index, many at once. Every document has the time at which its object was
- * read as its version, so that what was read before does not replace it. For one thread.
+ * Writes objects to an index in bulk requests. Each document's external version is the time at
+ * which its object was read, so stale data cannot overwrite newer data. Not thread-safe.
  */
 final class ObjectWriter {
   private static final int OPERATIONS_AT_ONCE = 2_000;
@@ -23,10 +23,13 @@ final class ObjectWriter {
   /** Half of the 10 MiB that small instances of Amazon OpenSearch Service accept. */
   private static final int REQUEST_BYTES_MAX = 5 << 20;
 
-  /** An upper bound for an operation's action line: its id, version and version type. */
+  /**
+   * Upper bound on the size of an operation's action line, which holds its ID, version and version
+   * type.
+   */
   private static final int ACTION_BYTES = 200;
 
-  /** No object has this id. */
+  /** An ID that no object has. */
   private static final String PROBE_ID = "probe";
 
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -42,7 +45,10 @@ final class ObjectWriter {
   private boolean late;
 
   /**
-   * @param alias whether {@code index} is one; OpenSearch would make an index for one that is gone
+   * Creates a writer.
+   *
+   * @param alias whether {@code index} is an alias; prevents OpenSearch from auto-creating an index
+   *     if the alias is missing
    * @param version time at which the objects are read, in milliseconds
    */
   ObjectWriter(OpenSearchLink link, String index, boolean alias, long version) {
@@ -53,10 +59,10 @@ final class ObjectWriter {
   }
 
   /**
-   * Writes an object, or deletes one without entries.
+   * Writes an object, or deletes it if it has no entries.
    *
-   * @param before how many entries it has in the index
-   * @return how many it has now
+   * @param before the number of its entries currently in the index
+   * @return the new number of entries
    */
   int write(SearchObject object, int before) {
     String id = Ids.of(object.key());
@@ -81,7 +87,7 @@ final class ObjectWriter {
     send(List.of(delete(PROBE_ID)));
   }
 
-  /** Sends the pending operations first if another one would exceed the limits of a request. */
+  /** Flushes the pending operations if another one would exceed the request limits. */
   private void reserve(int documentBytes) {
     int size = ACTION_BYTES + documentBytes;
     if (entries.size() + objects.size() >= OPERATIONS_AT_ONCE || bytes + size > REQUEST_BYTES_MAX) {
@@ -94,14 +100,14 @@ final class ObjectWriter {
     try {
       return JSON.writeValueAsBytes(document).length;
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a search document cannot be serialized", e);
+      throw new IllegalStateException("failed to serialize a search document", e);
     }
   }
 
   /**
-   * Lets searches find all of it.
+   * Flushes pending operations and refreshes the index.
    *
-   * @return false when somebody else has written something newer
+   * @return false if another writer has stored a newer version of any document
    */
   boolean finish() {
     send();
@@ -110,7 +116,7 @@ final class ObjectWriter {
   }
 
   private void send() {
-    // An object is not said to be there before all of its entries are.
+    // Write entries first, so that a marker document never precedes its entries.
     send(entries);
     send(objects);
     entries.clear();
@@ -134,7 +140,8 @@ final class ObjectWriter {
       if (item.status() == CONFLICT) {
         late = true;
       } else if (item.error() != null) {
-        throw link.unavailable("refuses: " + item.error().type() + " (" + item.status() + ")");
+        throw link.unavailable(
+            "rejected the request: " + item.error().type() + " (" + item.status() + ")");
       }
     }
   }
@@ -142,7 +149,7 @@ final class ObjectWriter {
   private void sendInHalves(List<BulkOperation> operations) {
     if (operations.size() == 1) {
       throw link.unavailable(
-          "refuses a single document as too large (413); raise http.max_content_length");
+          "rejected a single document as too large (413); increase " + "http.max_content_length");
     }
     int half = operations.size() / 2;
     send(operations.subList(0, half));

@@ -16,9 +16,9 @@ import org.opensearch.client.opensearch.core.SearchResponse;
 import org.opensearch.client.opensearch.core.search.Hit;
 
 /**
- * One index for all web servers, in OpenSearch: an alias for each tenant, behind it the index that
- * was built last. Other web servers write to it, too, and somebody may empty it: what it has is
- * read again after a minute. Thread-safe.
+ * A search index in OpenSearch, shared by all web servers. Each tenant has an alias that points to
+ * its most recently built index. Cached stamps expire after a minute, because other servers write
+ * to the index and an administrator may clear it. Thread-safe.
  */
 public final class OpenSearchIndex implements SearchServer {
   private static final long TRUSTED_MILLIS = 60_000;
@@ -29,17 +29,17 @@ public final class OpenSearchIndex implements SearchServer {
   private final Map<String, Known> known = new ConcurrentHashMap<>();
 
   /**
-   * What an index has.
+   * The cached contents of a tenant's index.
    *
-   * @param stamps of its objects, by key
-   * @param entries how many its objects have, by key
+   * @param stamps object stamps by key
+   * @param entries number of entries by object key
    */
   private record Known(Map<String, String> stamps, Map<String, Integer> entries, long readMillis) {}
 
   /**
-   * Asks OpenSearch nothing yet.
+   * Creates the index client without contacting OpenSearch.
    *
-   * @throws WeirException INVALID_CONFIGURATION for certificates that cannot be read
+   * @throws WeirException INVALID_CONFIGURATION if the CA certificates cannot be read
    */
   public OpenSearchIndex(SearchConfig config, InstantSource clock) {
     this.link = new OpenSearchLink(config);
@@ -83,7 +83,7 @@ public final class OpenSearchIndex implements SearchServer {
   @Override
   public void write(String tenant, List<SearchObject> objects) {
     Known before = known(tenant);
-    // Until all of it is there nobody knows what is.
+    // Invalidate the cache during the write, because a failure leaves the index contents unknown.
     known.remove(tenant);
     ObjectWriter writer = new ObjectWriter(link, indexes.alias(tenant), true, clock.millis());
     for (SearchObject object : objects) {
@@ -147,7 +147,7 @@ public final class OpenSearchIndex implements SearchServer {
         new SearchMarks(words));
   }
 
-  /** Texts may be long, so that those of the chosen ones alone are fetched. */
+  /** Fetches and highlights only the selected documents, because bodies can be large. */
   private List<Marked> mark(String tenant, List<String> ids, SearchMarks marks) {
     if (ids.isEmpty()) {
       return List.of();
@@ -158,7 +158,7 @@ public final class OpenSearchIndex implements SearchServer {
                 client.mget(get -> get.index(indexes.alias(tenant)).ids(ids), EntryDocument.class))
         .docs()
         .stream()
-        // One may just have been deleted.
+        // A document may have been deleted since the search.
         .filter(item -> item.isResult() && item.result().found())
         .map(item -> marks.mark(item.result().source().entry()))
         .toList();

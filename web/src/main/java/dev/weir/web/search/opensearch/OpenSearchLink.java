@@ -36,7 +36,10 @@ import org.opensearch.client.transport.httpclient5.ApacheHttpClient5Transport;
 import org.opensearch.client.transport.httpclient5.ApacheHttpClient5TransportBuilder;
 import org.opensearch.client.transport.httpclient5.ResponseException;
 
-/** The way to OpenSearch, which need not answer when this is made. Thread-safe. */
+/**
+ * A connection to OpenSearch with timeouts, one retry and error translation. The server need not be
+ * reachable at construction. Thread-safe.
+ */
 final class OpenSearchLink implements AutoCloseable {
   private static final Timeout CONNECTED_WITHIN = Timeout.ofSeconds(2);
   private static final Timeout ANSWERED_WITHIN = Timeout.ofSeconds(10);
@@ -46,7 +49,7 @@ final class OpenSearchLink implements AutoCloseable {
   private static final int NO_ANSWER = -1;
   private static final int TOO_LARGE = 413;
 
-  /** A connection that was closed, too much to do, or a proxy without a server behind it. */
+  /** Transient failures: a closed connection, overload, or a proxy without a backend. */
   private static final Set<Integer> PASSING = Set.of(NO_ANSWER, 429, 502, 503, 504);
 
   private final URI address;
@@ -55,7 +58,9 @@ final class OpenSearchLink implements AutoCloseable {
   private final OpenSearchClient writer;
 
   /**
-   * @throws WeirException INVALID_CONFIGURATION for certificates that cannot be read
+   * Creates the client.
+   *
+   * @throws WeirException INVALID_CONFIGURATION if the CA certificates cannot be read
    */
   OpenSearchLink(SearchConfig config) {
     this.address = config.address();
@@ -73,7 +78,7 @@ final class OpenSearchLink implements AutoCloseable {
 
   private static ObjectMapper mapper() {
     ObjectMapper mapper = new ObjectMapper();
-    // A text that was not asked for is empty, not null.
+    // Deserialize fields excluded from the response as empty strings instead of null.
     mapper
         .configOverride(String.class)
         .setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
@@ -93,7 +98,7 @@ final class OpenSearchLink implements AutoCloseable {
 
   private static HttpAsyncClientBuilder configure(HttpAsyncClientBuilder client, SSLContext tls) {
     return client
-        // Another host would get the password.
+        // Following a redirect could send the password to another host.
         .disableRedirectHandling()
         .setDefaultRequestConfig(within(ANSWERED_WITHIN))
         .setConnectionManager(
@@ -122,17 +127,17 @@ final class OpenSearchLink implements AutoCloseable {
       tls.init(null, Authorities.read(config.authorities()).getTrustManagers(), null);
       return tls;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has TLS", e);
+      throw new IllegalStateException("failed to initialize TLS", e);
     }
   }
 
-  /** A call that may be made twice. */
+  /** An idempotent call, which may be retried. */
   interface Question<T> {
     T ask(OpenSearchClient client) throws IOException;
   }
 
   /**
-   * Asks, and once more when that may help.
+   * Executes a call, retrying once after a transient failure.
    *
    * @throws WeirException UNAVAILABLE
    */
@@ -140,12 +145,15 @@ final class OpenSearchLink implements AutoCloseable {
     return ask(client, question);
   }
 
-  /** As {@link #ask}, and waits longer. */
+  /** Like {@link #ask}, but with the longer timeout for writes. */
   <T> T write(Question<T> question) {
     return ask(writer, question);
   }
 
-  /** As {@link #write}; empty if the request is larger than the server or a proxy accepts. */
+  /**
+   * Like {@link #write}, but returns empty if the server or a proxy rejects the request as too
+   * large.
+   */
   <T> Optional<T> writeUnlessTooLarge(Question<T> question) {
     return write(
         patient -> {
@@ -165,7 +173,7 @@ final class OpenSearchLink implements AutoCloseable {
       try {
         return question.ask(client);
       } catch (IOException e) {
-        // One that did not answer in time would not the second time either.
+        // Do not retry a timeout, which would most likely recur.
         if (e instanceof InterruptedIOException || !PASSING.contains(status(e))) {
           throw e;
         }
@@ -176,9 +184,11 @@ final class OpenSearchLink implements AutoCloseable {
     }
   }
 
-  /** Of the answer; {@link #NO_ANSWER}: there was none that is understood. */
+  /**
+   * Returns the HTTP status of the response, or {@link #NO_ANSWER} if there was no valid response.
+   */
   private static int status(Throwable failure) {
-    // The client wraps what it throws, also in itself.
+    // The client wraps its exceptions, sometimes in the same type.
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof OpenSearchException answer) {
         return answer.status();
@@ -195,13 +205,13 @@ final class OpenSearchLink implements AutoCloseable {
     return switch (status) {
       case NO_ANSWER ->
           failure instanceof IOException
-              ? "does not answer: " + failure.getMessage()
-              : "sends answers that are not those of an OpenSearch";
-      case 401 -> "does not know the user name and the password";
-      case 403 -> "does not let this user, or anybody, do this (403)";
+              ? "is not responding: " + failure.getMessage()
+              : "sent a response that is not a valid OpenSearch response";
+      case 401 -> "rejected the user name or password";
+      case 403 -> "denied this operation (403)";
       default ->
-          // The type alone: what it says more has texts of documents in it.
-          "refuses: "
+          // Report only the error type, because the message may contain document content.
+          "rejected the request: "
               + (failure instanceof OpenSearchException answer ? answer.error().type() : "")
               + " ("
               + status
@@ -213,7 +223,7 @@ final class OpenSearchLink implements AutoCloseable {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
         "OpenSearch at " + address + " " + reason + ".",
-        "'./weir status' says when it answers again.");
+        "Run './weir status' to check whether OpenSearch has recovered.");
   }
 
   @Override

@@ -6,15 +6,15 @@ import org.opensearch.client.opensearch._types.FieldValue;
 import org.opensearch.client.opensearch._types.query_dsl.BoolQuery;
 import org.opensearch.client.opensearch._types.query_dsl.Query;
 
-/** What people look for as OpenSearch is asked for it. Pure. */
+/** Builds OpenSearch queries from search text. Pure functions. */
 final class OpenSearchQueries {
   private OpenSearchQueries() {}
 
   /**
-   * Entries with all of the words, or with the text in their qualified name.
+   * Matches entries that contain all words, or whose qualified name contains the text.
    *
-   * @param owner only what they made; empty: everybody's
-   * @param words of the text
+   * @param owner restricts results to this user's objects; empty for no restriction
+   * @param words the tokenized text
    */
   static Query find(String owner, String text, List<String> words) {
     BoolQuery.Builder query = new BoolQuery.Builder();

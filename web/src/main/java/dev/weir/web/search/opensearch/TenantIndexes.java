@@ -16,20 +16,25 @@ import org.opensearch.client.opensearch.indices.CreateIndexRequest;
 import org.opensearch.client.opensearch.indices.update_aliases.Action;
 
 /**
- * The indexes of tenants in OpenSearch. An alias names the one that serves; its own name ends with
- * the time at which it was begun. Thread-safe.
+ * Manages the tenants' indexes in OpenSearch. An alias points to each tenant's active index, whose
+ * name ends with its creation time. Thread-safe.
  */
 final class TenantIndexes {
   private static final int OBJECTS_AT_ONCE = 5_000;
 
-  /** What searches go through; {@link EntryDocument#ENTRY} has the texts as they are. */
+  /**
+   * Fields that are indexed but excluded from the source. {@link EntryDocument#ENTRY} holds the
+   * original text.
+   */
   private static final List<String> LOOKED_THROUGH =
       List.of(EntryDocument.OWNER, EntryDocument.SLUG, SearchWords.NAME, SearchWords.BODY);
 
-  /** Nobody fills an index for so long: whoever began it was stopped. */
+  /**
+   * Age at which an index without an alias is assumed to be left over from an interrupted rebuild.
+   */
   private static final long FORSAKEN_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** Enough for an OpenSearch that spans six zones. */
+  /** Enough for an OpenSearch cluster that spans six zones. */
   private static final int REPLICAS_MAX = 5;
 
   private static final int BAD_REQUEST = 400;
@@ -46,7 +51,7 @@ final class TenantIndexes {
     return prefix + "-search-" + Ids.of(tenant);
   }
 
-  /** What the index that serves has; an empty one is made where there is none. */
+  /** Lists the objects in the active index, creating an empty index if there is none. */
   List<ObjectDocument> listObjects(String tenant) {
     String alias = alias(tenant);
     createIfMissing(tenant);
@@ -82,7 +87,7 @@ final class TenantIndexes {
     return objects;
   }
 
-  /** Returns true if the tenant had no index. */
+  /** Creates the tenant's first index if it has none, and returns whether it did. */
   boolean createIfMissing(String tenant) {
     String alias = alias(tenant);
     if (link.ask(client -> client.indices().existsAlias(exists -> exists.name(alias))).value()) {
@@ -93,7 +98,7 @@ final class TenantIndexes {
     return true;
   }
 
-  /** Begins an empty index, which does not serve yet. */
+  /** Creates an empty index that is not active yet, and returns its name. */
   String create(String tenant, long nowMillis) {
     String index = alias(tenant) + "-" + nowMillis;
     create(index, Map.of());
@@ -148,7 +153,7 @@ final class TenantIndexes {
                 .properties(ObjectDocument.STAMP, any -> any.keyword(word -> word)));
   }
 
-  /** Lets the index serve, and deletes those that did in the same step. */
+  /** Atomically activates the index and deletes previously active and abandoned indexes. */
   void serve(String tenant, String index, long nowMillis) {
     String alias = alias(tenant);
     link.write(
