@@ -39,17 +39,17 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Says how files would be loaded, without loading them. Thread-safe. */
+/** Previews how files would be loaded, without loading them. Thread-safe. */
 public final class FilePreviews {
   private static final int ROWS_MAX = 100;
   private static final int VALUE_LENGTH_MAX = 1_000;
 
-  /** At once; each has an SQL engine. */
+  /** Maximum number of concurrent previews; each uses a DuckDB instance. */
   private static final int RUNNING_MAX = 4;
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** Of the request, not of the file. */
+  /** Request parameters that are not file options. */
   private static final Set<String> NOT_OPTIONS =
       Set.of("table", "name", "partial", "columns", "origin");
 
@@ -65,13 +65,13 @@ public final class FilePreviews {
   }
 
   /**
-   * @throws WeirException BAD_REQUEST, BAD_INPUT_FILE, TABLE_NOT_FOUND; UNAVAILABLE when too many
-   *     are asked for at once
+   * @throws WeirException BAD_REQUEST, BAD_INPUT_FILE, TABLE_NOT_FOUND, or UNAVAILABLE if too many
+   *     previews are running
    */
   public FilePreview of(FileUpload sent, Upload file) throws InterruptedException {
     if (!free.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
       throw new WeirException(
-          ErrorCode.UNAVAILABLE, "too many previews are being made", "Try again in a moment.");
+          ErrorCode.UNAVAILABLE, "too many previews are running", "Try again in a moment.");
     }
     try {
       return read(sent, file);
@@ -128,7 +128,7 @@ public final class FilePreviews {
     if (format == LoadOptions.Format.PARQUET || format == LoadOptions.Format.XLSX) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "the first part of a Parquet file or a workbook says nothing about it",
+          "a Parquet file or workbook cannot be previewed from only its beginning",
           "Send the whole file, or load it without a preview.");
     }
     Path lines = work.newPath("part");
@@ -194,7 +194,7 @@ public final class FilePreviews {
         });
   }
 
-  /** Columns of a table by their names in lower case. */
+  /** Returns the table's columns, keyed by lower-case name. */
   private Map<String, Types.NestedField> table(String table, QueryContext context) {
     int point = table.lastIndexOf('.');
     TableIdentifier name =

@@ -11,25 +11,28 @@ import java.util.function.Function;
 import org.apache.iceberg.types.Type;
 import org.jspecify.annotations.Nullable;
 
-/** A file that is to be loaded, as the SQL engine reads it. One for each format. */
+/** Exposes an input file as a DuckDB relation. The implementation depends on the file format. */
 interface FileReader {
 
-  /** Options that were given or found out. */
+  /** Returns the specified and detected options. */
   default Map<FileOption, String> found() {
     return Map.of();
   }
 
-  /** What the sender should know; complete when the relation was asked for. */
+  /**
+   * Returns warnings for the user. The list is complete only after {@link #relation} has been
+   * called.
+   */
   default List<FileNote> notes() {
     return List.of();
   }
 
-  /** Whether there is a row, from which the types of columns can be found out. */
+  /** Returns whether the file has a row from which column types can be inferred. */
   default boolean hasRows() {
     return true;
   }
 
-  /** The parsed rows; null if the SQL engine reads the file itself. */
+  /** Returns the parsed rows, or null if DuckDB reads the file directly. */
   default @Nullable RowFile rowFile() {
     return null;
   }
@@ -37,57 +40,65 @@ interface FileReader {
   /** Declares that the types given to {@link #relation} were inferred from this load. */
   default void markTypesInferred() {}
 
-  /** The number of rows of the relation. */
+  /** Returns the number of rows in the relation. */
   long countRows() throws SQLException, InterruptedException;
 
-  /** Names of the sheets of a workbook. */
+  /** Returns the sheet names of a workbook; empty for other formats. */
   default List<String> sheets() {
     return List.of();
   }
 
-  /** Whether the file names its columns. */
+  /** Returns whether the file has column names. */
   default boolean isNamed() {
     return true;
   }
 
   /**
-   * Columns of the file: name and type, in order. Text has the type VARCHAR until a table says
-   * otherwise.
+   * Returns the name and type of each column in the file, in order. A text column is VARCHAR unless
+   * a target table gives it another type.
    */
   List<Map.Entry<String, String>> columns() throws SQLException, InterruptedException;
 
   /**
-   * The relation, text behind FROM.
+   * Returns the relation as SQL for a FROM clause.
    *
-   * @param typeOf type that the column of that name of the file is read as; null: its own
+   * @param typeOf returns the type to read the named file column as, or null for the column's own
+   *     type
    */
   String relation(Function<String, @Nullable String> typeOf)
       throws SQLException, InterruptedException;
 
   /**
-   * The first rows as text, as they would be loaded; null: the relation has them.
+   * Returns the first rows as strings, as they would be loaded, or null if the caller should query
+   * the relation instead.
    *
-   * @param typeOf as for {@link #relation}
+   * @param typeOf see {@link #relation}
    */
   default @Nullable List<List<@Nullable String>> preview(
       Function<String, @Nullable String> typeOf, int rowsMax) {
     return null;
   }
 
-  /** An expression for the line that a row is in; null: rows have no lines, and are counted. */
+  /**
+   * Returns a SQL expression for a row's line number, or null if the format has no lines and rows
+   * are counted instead.
+   */
   default @Nullable String place() {
     return null;
   }
 
-  /** The value of a column of the file, as the table's column of {@code type} takes it. */
+  /** Returns a SQL expression that reads a file column for a table column of {@code type}. */
   default String value(String column, Type type) {
     return SqlText.name(column);
   }
 
-  /** The value of a column before any conversion; null if the reader itself reports any loss. */
+  /**
+   * Returns a SQL expression for a column's value before any conversion, or null if the reader
+   * reports precision loss itself.
+   */
   @Nullable String sent(String column, Type type);
 
-  /** An expression that numbers the rows from 0. */
+  /** Returns a SQL expression that numbers the rows from 0. */
   default String rowNumber() {
     return "row_number() OVER () - 1";
   }

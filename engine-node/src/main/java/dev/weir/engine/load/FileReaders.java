@@ -19,19 +19,19 @@ import java.util.stream.Collectors;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Opens files of every format.
+ * Creates the reader for an input file of any format.
  *
- * @param run runs what a reader asks the SQL engine
- * @param connection of that engine
- * @param work holds copies
+ * @param run runs the readers' DuckDB queries
+ * @param connection the DuckDB connection for those queries
+ * @param work holds temporary files
  */
 record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork work) {
 
   /**
-   * What reads a file.
+   * Opens a file for loading.
    *
-   * @param known names that its columns probably have, in lower case
-   * @param rejects takes rows that cannot be read, when the options say so
+   * @param known the expected column names, in lower case
+   * @param rejects receives unreadable rows if the options allow skipping them
    * @throws WeirException BAD_INPUT_FILE, BAD_REQUEST, STATEMENT_NOT_SUPPORTED
    */
   FileReader open(
@@ -50,7 +50,7 @@ record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork wor
         false);
   }
 
-  /** As {@link #open}, for a preview, which may have only the first part of the file. */
+  /** Like {@link #open}, for a preview, which may have only the beginning of the file. */
   FileReader preview(
       Path file,
       LoadOptions.Format format,
@@ -73,8 +73,8 @@ record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork wor
       if (options.rejectRows()) {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
-            FileOption.ON_ERROR.with("report", options.tool()) + " is not for Parquet",
-            "Leave it out: a Parquet file is loaded whole or not at all.");
+            FileOption.ON_ERROR.with("report", options.tool()) + " is not supported for Parquet",
+            "Omit the option: a Parquet file is loaded completely or not at all.");
       }
       return new ParquetReader(run, connection, file);
     }
@@ -88,7 +88,7 @@ record FileReaders(StatementRun run, DuckDBConnection connection, StagedWork wor
     return new RowFileReader(rows, () -> nestedTypes(rows), work.newPath("rows"), rejects);
   }
 
-  /** The SQL engine knows best what lists and objects of JSON have in common. */
+  /** Lets DuckDB infer the types of the columns that contain JSON arrays and objects. */
   private Map<String, String> nestedTypes(RowFile rows) throws SQLException, InterruptedException {
     Path copy = work.newPath("nested");
     try {

@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** The open files of one load, and the one schema that they have together. Not thread-safe. */
+/** The open files of one load and their combined schema. Not thread-safe. */
 final class FileSet {
   private static final String TEXT = "VARCHAR";
 
-  /** Warnings of one load; the rest are counted. */
+  /** Maximum number of warnings shown for one load; further warnings are only counted. */
   private static final int NOTES_MAX = 50;
 
   /** Rows that the message about a duplicate key names. */
@@ -62,8 +62,9 @@ final class FileSet {
   }
 
   /**
-   * @param known names, in lower case, that the columns probably have
-   * @throws WeirException whose message names the file, if there are several
+   * @param known the expected column names, in lower case
+   * @throws WeirException if a file cannot be opened; with several files, the message names the
+   *     file
    */
   static FileSet open(
       List<LoadFile> files,
@@ -96,7 +97,10 @@ final class FileSet {
     return members.stream().anyMatch(member -> member.reader().hasRows());
   }
 
-  /** The columns of a new table: those of all files, matched by name, with types that fit all. */
+  /**
+   * Infers the columns of a new table: the union of all files' columns by name, with types that fit
+   * every file.
+   */
   List<Map.Entry<String, String>> inferColumns() throws SQLException, InterruptedException {
     inferred = true;
     if (members.size() == 1) {
@@ -172,7 +176,7 @@ final class FileSet {
     return MappedSource.describe(readers.run(), readers.connection(), union).getFirst().getValue();
   }
 
-  /** Types of one family have a common type other than text. */
+  /** Returns the type's family. Types in the same family have a common type other than VARCHAR. */
   private static String family(String type) {
     if (type.endsWith("]")) {
       return "list";
@@ -208,7 +212,7 @@ final class FileSet {
   }
 
   /**
-   * Reads all files as rows of the table.
+   * Returns the rows of all files, converted to the table's columns.
    *
    * @param firstKey the generated key of the first row
    */
@@ -278,7 +282,10 @@ final class FileSet {
     return new WeirException(failure.code(), message, failure.hint(), failure);
   }
 
-  /** The warnings about the files; complete after {@link #source}. */
+  /**
+   * Returns the warnings about the files. The list is complete only after {@link #source} has been
+   * called.
+   */
   List<String> notes() {
     List<String> notes = new ArrayList<>(schemaNotes);
     for (Member member : members) {

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of a file. What cannot be read is told by its row and column. */
+/** The rows of an input file. Conversion errors are reported with their row and column. */
 final class FileSource extends MappedSource {
   /**
-   * @param typeOf type that a column of the file is read as
-   * @param folder whose disk the files are written to
+   * @param typeOf returns the type to read a file column as
+   * @param folder the directory that data files are written to, for disk-full errors
    */
   FileSource(
       DuckDBConnection connection,
@@ -44,14 +44,15 @@ final class FileSource extends MappedSource {
     };
   }
 
-  /** The file is not what it claims to be. */
+  /** Returns the error for a file that is corrupt or not in its declared format. */
   static WeirException unreadable(Path file, SQLException failure) {
     String message =
         SqlFailures.messageOf(failure).replace(file.toString(), String.valueOf(file.getFileName()));
     return new WeirException(
         ErrorCode.BAD_INPUT_FILE,
         "the file cannot be read: " + message,
-        "Nothing was loaded. Is it whole, and of the format that it was sent as?",
+        "Nothing was loaded. Check that the file is complete and that its format is "
+            + "specified correctly.",
         failure);
   }
 }

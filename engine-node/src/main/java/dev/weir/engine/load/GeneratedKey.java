@@ -12,12 +12,15 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Type.TypeID;
 import org.apache.iceberg.types.Types;
 
-/** Numbers for rows that come without a key. Stateless. */
+/** Generates sequential keys for rows that are loaded without a primary key. */
 final class GeneratedKey {
 
   private GeneratedKey() {}
 
-  /** One more than the greatest number in the table, from the bounds of its files; 1 when empty. */
+  /**
+   * Returns the column's maximum plus one, computed from the data files' upper bounds; 1 for an
+   * empty table.
+   */
   static long next(Table table, Types.NestedField column) {
     if (column.type().typeId() != TypeID.LONG) {
       throw new WeirException(
@@ -26,8 +29,8 @@ final class GeneratedKey {
               + column.name()
               + " is "
               + SqlTypeNames.of(column.type())
-              + ", numbers need BIGINT",
-          "Have a BIGINT column generated, or load a file that has the key.");
+              + ", but a generated key must be BIGINT",
+          "Generate the key in a BIGINT column, or load a file that contains the key.");
     }
     long greatest = 0;
     if (table.currentSnapshot() == null) {
@@ -42,8 +45,8 @@ final class GeneratedKey {
       if (bound == null) {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
-            "a data file does not say what its greatest " + column.name() + " is",
-            "Load a file that has the key.");
+            "cannot generate keys: a data file has no upper bound for the column " + column.name(),
+            "Load a file that contains the key.");
       }
       long upper = Conversions.<Long>fromByteBuffer(column.type(), bound);
       greatest = Math.max(greatest, upper);

@@ -9,23 +9,25 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Which files of the node's machine a COPY may read. Stateless. */
+/** Restricts which local files a COPY statement may read. */
 final class ImportFolders {
-  private static final String HINT = "Load a file of your own: ./weir load TABLE FILE.";
+  private static final String HINT = "Upload a local file instead: ./weir load TABLE FILE.";
 
   private ImportFolders() {}
 
   /**
-   * The file that an administrator names below one of the folders. Links are followed before it is
-   * compared, and who may not read a file does not learn whether it is there.
+   * Resolves a path inside one of the import directories, for administrators only. Symbolic links
+   * are resolved before the check, and the error does not reveal whether a forbidden file exists.
    */
   static Path require(List<Path> folders, String name, Caller caller) {
     if (name.startsWith(UploadFolder.REFERENCE_PREFIX)) {
       throw new WeirException(
-          ErrorCode.BAD_INPUT_FILE, "no upload " + name + ", or not one of yours", HINT);
+          ErrorCode.BAD_INPUT_FILE,
+          "the upload " + name + " does not exist or belongs to another user",
+          HINT);
     }
     if (!caller.admin()) {
-      throw denied("COPY from a file of the server is for administrators");
+      throw denied("only administrators can COPY from a file on the server");
     }
     try {
       Path file = Path.of(name).toRealPath();
@@ -35,9 +37,9 @@ final class ImportFolders {
         }
       }
     } catch (IOException | InvalidPathException unreadable) {
-      throw denied("the file is not below an import folder of the server, or not there");
+      throw denied("the file does not exist or is not in an import directory of the server");
     }
-    throw denied("the file is not below an import folder of the server, or not there");
+    throw denied("the file does not exist or is not in an import directory of the server");
   }
 
   private static WeirException denied(String message) {

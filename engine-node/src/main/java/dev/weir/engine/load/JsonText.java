@@ -8,14 +8,14 @@ import org.apache.iceberg.types.Type.TypeID;
 import org.apache.iceberg.types.Types;
 
 /**
- * Expressions that make lists, structs and maps of text: of JSON, as results are exported, or of
- * what the SQL engine prints. Stateless.
+ * Builds SQL expressions that parse lists, structs and maps from strings, either JSON (as in
+ * exported results) or DuckDB's text format.
  */
 final class JsonText {
 
   private JsonText() {}
 
-  /** The value of {@code column}, a text, as {@code type}. */
+  /** Returns an expression that converts the string {@code column} to {@code type}. */
   static String toValue(String column, Type type) {
     if (type.isPrimitiveType()) {
       return column;
@@ -62,7 +62,10 @@ final class JsonText {
     };
   }
 
-  /** A missing key is NULL. Any other value is left to the cast, which refuses unknown keys. */
+  /**
+   * A missing key becomes NULL. Any other value falls through to the cast, which rejects unknown
+   * keys.
+   */
   private static String ofObject(String json, Types.StructType type, int depth) {
     String keys =
         type.fields().stream()
@@ -83,7 +86,10 @@ final class JsonText {
     return SqlText.name(field.name()) + " := " + ofJson(value, field.type(), depth + 1);
   }
 
-  /** Whether a cast is not enough: it reads no Base64, and refuses objects that lack a key. */
+  /**
+   * Returns whether a plain cast is insufficient: it does not decode Base64, and it rejects objects
+   * with missing keys.
+   */
   private static boolean needsTraversal(Type type) {
     return switch (type.typeId()) {
       case BINARY, FIXED, INTEGER, LONG, DECIMAL, STRUCT -> true;

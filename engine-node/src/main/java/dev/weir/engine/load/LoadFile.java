@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 
 /**
- * A file of a load.
+ * One input file of a load.
  *
- * @param name as its sender calls it; indicates the format when the options do not
- * @param label starts each message about it; empty for the only file of a load
+ * @param name the client's name for the file; determines the format if the options do not
+ * @param label the prefix of messages about the file; empty if the load has only one file
  */
 record LoadFile(Path path, String name, String label) {
 
@@ -16,13 +16,13 @@ record LoadFile(Path path, String name, String label) {
     return new LoadFile(path, name, several ? name + ": " : "");
   }
 
-  /** Work on the file. */
+  /** An operation on the file. */
   @FunctionalInterface
   interface Step<T> {
     T run() throws SQLException, InterruptedException;
   }
 
-  /** Runs a step so that its failure names the file. */
+  /** Runs a step, prefixing any error message with the file's label. */
   <T> T attempt(Step<T> step) throws InterruptedException {
     try {
       return step.run();

@@ -13,21 +13,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a file is loaded: what COPY says in brackets, and an upload in its query. Immutable.
+ * The options of a load, from a COPY statement or the query string of an upload. Immutable.
  *
- * @param format of the file
- * @param columns of the table that the file's go to, in the order of the file; empty: as the file
- *     names them
- * @param replaceRows rows of the same key are replaced; otherwise they are an error
- * @param rejectRows rows that cannot be read are put aside and reported; otherwise the load is
- *     refused
- * @param primaryKey of the table when it is to be made; empty: the table must be there
- * @param generateKey name of a BIGINT column that numbers the rows; null: none
- * @param loadId a load of the same id that has happened is not repeated; null: it is
- * @param sha256 of each file, in hexadecimal and separated by commas; null: any
- * @param existing what happens to a table that is there
- * @param text what was said about how the file is written
- * @param tool whose words messages use
+ * @param format the file format
+ * @param columns the target columns in the file's column order; empty to match by the file's column
+ *     names
+ * @param replaceRows whether rows with an existing key replace the old rows instead of failing the
+ *     load
+ * @param rejectRows whether unreadable rows are skipped and reported instead of failing the load
+ * @param primaryKey the primary key if the table is to be created; empty if the table must exist
+ * @param generateKey the name of a BIGINT column to fill with row numbers; null for none
+ * @param loadId an idempotency key: a load with an already committed ID is skipped; null to always
+ *     load
+ * @param sha256 the comma-separated hexadecimal checksums of the files; null to skip verification
+ * @param existing what to do if the table already exists
+ * @param text the options that describe how the file is formatted
+ * @param tool the client whose option syntax is used in messages
  */
 public record LoadOptions(
     Format format,
@@ -42,14 +43,14 @@ public record LoadOptions(
     Map<FileOption, String> text,
     FileOption.Tool tool) {
 
-  /** What a load does to a table that is there: add to it, take its place, leave it alone. */
+  /** What a load does if the table already exists. */
   public enum Existing {
     APPEND,
     REPLACE,
     FAIL
   }
 
-  /** Formats of files; AUTO: by its content and name. */
+  /** The input file formats. AUTO detects the format from the file's content and name. */
   public enum Format {
     AUTO,
     PARQUET,
@@ -58,7 +59,7 @@ public record LoadOptions(
     XLSX
   }
 
-  /** Other names of options, which SQL engines and earlier versions use. */
+  /** Aliases for options, as used by other SQL engines and earlier Weir versions. */
   private static final Map<String, FileOption> OTHER_NAMES =
       Map.of(
           "delim", FileOption.DELIMITER,
@@ -68,11 +69,11 @@ public record LoadOptions(
           "rejects", FileOption.ON_ERROR);
 
   /**
-   * Options by name, as any tool writes it.
+   * Parses options given in the syntax of any client.
    *
-   * @param columns of the table that the file's go to; empty: as the file names them
-   * @param tool whose words messages use
-   * @throws WeirException BAD_REQUEST for a name or value that is not known
+   * @param columns the target columns; empty to match by the file's column names
+   * @param tool the client whose option syntax is used in messages
+   * @throws WeirException BAD_REQUEST for an unknown option or an invalid value
    */
   public static LoadOptions of(
       Map<String, String> options, List<String> columns, FileOption.Tool tool) {
@@ -131,7 +132,7 @@ public record LoadOptions(
         Stream.of(FileOption.values()).map(option -> option.name(tool)).sorted().toList();
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "no option " + name,
+        "unknown option " + name,
         NearestName.of(name, known)
             .map(nearest -> "Did you mean " + nearest + "?")
             .orElse("Options: " + String.join(", ", known)));
@@ -146,9 +147,7 @@ public record LoadOptions(
       case "xlsx", "excel" -> Format.XLSX;
       default ->
           throw new WeirException(
-              ErrorCode.BAD_REQUEST,
-              "no format " + value,
-              "Formats are csv, json, parquet and xlsx.");
+              ErrorCode.BAD_REQUEST, "unknown format " + value, "Use csv, json, parquet or xlsx.");
     };
   }
 
@@ -161,7 +160,7 @@ public record LoadOptions(
     throw new WeirException(
         ErrorCode.BAD_REQUEST,
         "if_exists cannot be " + value,
-        "if_exists is append (the default), fail or replace.");
+        "if_exists must be append (the default), fail or replace.");
   }
 
   private static Existing existing(String value, FileOption.Tool tool) {
@@ -174,7 +173,7 @@ public record LoadOptions(
     throw new WeirException(
         ErrorCode.BAD_REQUEST,
         name + " cannot be " + value,
-        name + " is append (the default), replace or fail.");
+        name + " must be append (the default), replace or fail.");
   }
 
   private static boolean choice(String name, String value, String no, String yes) {
@@ -187,7 +186,7 @@ public record LoadOptions(
     throw new WeirException(
         ErrorCode.BAD_REQUEST,
         name + " cannot be " + value,
-        name + " is " + no + " (the default) or " + yes + ".");
+        name + " must be " + no + " (the default) or " + yes + ".");
   }
 
   private static List<String> names(String value) {

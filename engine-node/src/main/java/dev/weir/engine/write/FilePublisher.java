@@ -14,7 +14,10 @@ import org.apache.iceberg.MetricsConfig;
 import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.Table;
 
-/** Puts files in the making beside the table's, where a commit can name them. Thread-safe. */
+/**
+ * Moves staged data files to the table's location, so that a commit can reference them.
+ * Thread-safe.
+ */
 public final class FilePublisher {
   private final ObjectStore store;
 
@@ -23,8 +26,8 @@ public final class FilePublisher {
   }
 
   /**
-   * Moves the files to the table's data folder. Their places are journalled first, so that a killed
-   * process leaves no bytes that nobody knows of.
+   * Moves the files to the table's data directory. Their keys are journaled first, so that the
+   * files can be cleaned up if the process is killed.
    */
   public List<DataFile> publish(
       Table table, List<WrittenFile> files, String queryId, StagedWork work) throws IOException {
@@ -71,7 +74,7 @@ public final class FilePublisher {
         .build();
   }
 
-  /** Deletes files that no commit names. */
+  /** Deletes published files that were not committed. */
   void withdraw(List<DataFile> files) throws IOException {
     store.delete(files.stream().map(file -> store.keyOf(file.location())).toList());
   }

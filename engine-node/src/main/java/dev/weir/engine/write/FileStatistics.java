@@ -12,19 +12,19 @@ import org.apache.iceberg.types.Type.TypeID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@code COPY … RETURN_STATS} says about one file. DuckDB counts while it writes, so
- * that this costs no second look at the data; text beyond its limit has no bounds there, and {@link
- * #missing} names those fields. Stateless.
+ * Parses the statistics that {@code COPY … RETURN_STATS} returns for one file. DuckDB collects them
+ * while writing, so no second pass is needed, except for strings that exceed its length limit for
+ * bounds; {@link #missing} lists those fields.
  */
 final class FileStatistics {
 
   private FileStatistics() {}
 
   /**
-   * Statistics of one file.
+   * The statistics of one file.
    *
-   * @param fields by field id
-   * @param missing paths of fields whose bounds the writer did not keep
+   * @param fields the statistics by field ID
+   * @param missing the paths of fields for which the writer has no exact bounds
    */
   record Statistics(
       String file,
@@ -89,7 +89,8 @@ final class FileStatistics {
     return value == null ? 0 : Long.parseLong(value.toString());
   }
 
-  // For SQL the two zeros are equal, for Iceberg -0.0 is less: bounds must include both.
+  // SQL treats -0.0 and 0.0 as equal, but Iceberg orders -0.0 first, so the bounds must include
+  // both.
   private static Object lowerZero(Object value) {
     return switch (value) {
       case Double number when number == 0.0 -> -0.0d;

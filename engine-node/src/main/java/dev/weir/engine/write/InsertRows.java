@@ -17,11 +17,14 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query of an INSERT, written so that each value of a VALUES list reaches its column without
- * passing through the type of another row's value. Immutable.
+ * The source query of an INSERT, rewritten so that each value in a VALUES list is cast directly to
+ * its column's type instead of to the common type of all rows. Immutable.
  */
 public final class InsertRows {
-  /** A column with literals of only one of these kinds has a common type that changes none. */
+  /**
+   * If all literals of a column match one of these patterns, their common type is lossless and they
+   * need no cast.
+   */
   private static final List<Pattern> UNIFORM_LITERALS =
       List.of(Pattern.compile("(?i)null|'[^']*+'"), Pattern.compile("(?i)null|-?[0-9]{1,18}"));
 
@@ -30,7 +33,8 @@ public final class InsertRows {
   private final List<Types.NestedField> targets;
 
   /**
-   * Columns whose values are cast one by one. Casting all would triple the size of a large list.
+   * The columns whose values are cast individually. Casting all columns would triple the size of a
+   * large statement.
    */
   private final BitSet mixed = new BitSet();
 
@@ -38,7 +42,7 @@ public final class InsertRows {
     this.query = insert.query();
     this.targets = InsertColumns.of(insert, layout).stream().map(layout::column).toList();
     ValuesList list = ValuesList.of(query);
-    // A row of another length fails later, with a message about the number of values.
+    // A row with the wrong number of values fails later with a specific error.
     this.values =
         list != null && list.rows().stream().allMatch(row -> row.size() == targets.size())
             ? list
@@ -84,8 +88,8 @@ public final class InsertRows {
   }
 
   /**
-   * Adds the row and the column to the failure of a cast that {@link #addTo} wrote. Call it after
-   * the statement's session is closed: it opens another.
+   * Adds the row and column to the failure of a cast that {@link #addTo} generated. Opens a new
+   * session, so call it only after the statement's session is closed.
    */
   public WeirException explain(WeirException failure, SessionOpener sessions, QueryContext context)
       throws InterruptedException {
@@ -109,12 +113,12 @@ public final class InsertRows {
             session.connection(), open.sql(), rows -> rows.next() ? located(rows, cause) : failure);
       }
     } catch (SQLException | WeirException expressionFails) {
-      // The failure is inside of a value's expression, not in the cast to its column.
+      // The failure is in a value's own expression, not in the cast to its column.
       return failure;
     }
   }
 
-  /** Selects row, column, text and type of the first value that cannot be cast. */
+  /** Returns a query for the row, column, text and type of the first value that cannot be cast. */
   private ComposedSql probe(ValuesList list) {
     ComposedSql sql = new ComposedSql().add("SELECT * FROM (VALUES ");
     String separator = "";

@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
-/** Holds rows against the primary key and NOT NULL of their table. Stateless. */
+/** Checks rows against the primary key and NOT NULL constraints of their table. */
 public final class KeyCheck {
 
   private KeyCheck() {}
 
-  /** A column that must have values and has not got them everywhere. */
+  /** Returns the first key or NOT NULL column that contains nulls. */
   static Optional<Types.NestedField> columnWithNulls(List<WrittenFile> files, TableLayout layout) {
     return layout.schema().columns().stream()
         .filter(field -> field.isRequired() || layout.isKey(field))
@@ -38,16 +38,16 @@ public final class KeyCheck {
         ? new WeirException(
             ErrorCode.PRIMARY_KEY_NULL,
             where + " no value in " + field.name() + ", which is part of the primary key",
-            "Give every row a value there; nothing was written.")
+            "Provide a value for this column in every row; nothing was written.")
         : new WeirException(
             ErrorCode.NULL_NOT_ALLOWED,
             where + " no value in " + field.name() + ", which is NOT NULL",
-            "Give every row a value there; nothing was written.");
+            "Provide a value for this column in every row; nothing was written.");
   }
 
   /**
-   * A key that two rows of sorted files have. Rows of one key are neighbours there, so one pass
-   * over the key columns, without memory, finds them.
+   * Finds a duplicate key in sorted files. Equal keys are adjacent, so one streaming pass over the
+   * key columns is enough.
    */
   static Optional<DuplicateKey> duplicateWithin(
       StatementRun run, DuckDBConnection connection, List<Path> files, List<String> key)
@@ -85,7 +85,7 @@ public final class KeyCheck {
         key);
   }
 
-  /** The key that a query finds, if any. */
+  /** Returns the first key that the query yields, if any. */
   static Optional<DuplicateKey> first(
       StatementRun run, DuckDBConnection connection, String query, List<String> key)
       throws SQLException, InterruptedException {
@@ -95,7 +95,7 @@ public final class KeyCheck {
         rows -> firstKey(rows, key));
   }
 
-  /** A key that is in both relations. */
+  /** Returns a key that occurs in both relations, if any. */
   static Optional<DuplicateKey> inBoth(
       StatementRun run, DuckDBConnection connection, String one, String other, List<String> key)
       throws SQLException, InterruptedException {
@@ -121,12 +121,12 @@ public final class KeyCheck {
     return new WeirException(
         ErrorCode.PRIMARY_KEY_DUPLICATE,
         inTable
-            ? "the table has a row with the key " + key + " already"
+            ? "the table already has a row with the key " + key
             : "two of the rows have the key " + key,
         inTable
-            ? "Nothing was written. To replace rows: INSERT OR REPLACE, or COPY … (ON_CONFLICT"
-                + " replace)."
-            : "Nothing was written. Make the key unique, or take more columns into it.",
+            ? "Nothing was written. To replace rows, use INSERT OR REPLACE or COPY … "
+                + "(ON_CONFLICT replace)."
+            : "Nothing was written. Remove the duplicate, or add columns to the primary " + "key.",
         new DuplicateKey.Found(key));
   }
 

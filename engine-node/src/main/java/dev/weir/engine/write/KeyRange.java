@@ -8,15 +8,15 @@ import org.apache.iceberg.types.Comparators;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** The least box around the keys of some rows, as a predicate of Iceberg. Stateless. */
+/** Builds an Iceberg predicate for the bounding box of a set of keys. */
 final class KeyRange {
 
   private KeyRange() {}
 
   /**
-   * True for every row whose key can be one of those in {@code files}.
+   * Returns a predicate that matches every row whose key could occur in {@code files}.
    *
-   * @param key columns of the files' schema
+   * @param key the key columns, from the files' schema
    */
   static Expression of(List<WrittenFile> files, List<Types.NestedField> key) {
     Expression range = Expressions.alwaysTrue();

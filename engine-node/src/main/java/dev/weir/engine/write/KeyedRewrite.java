@@ -23,9 +23,9 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the data files that hold rows of given keys, without those rows or with others in their
- * place. Files whose bounds exclude the keys are not looked at, files without such a row are not
- * touched. Thread-safe.
+ * Copy-on-write for rows with given keys: rewrites the data files that contain them, deleting or
+ * replacing those rows. Files whose bounds exclude the keys are not read, and files without a
+ * matching row are not rewritten. Thread-safe.
  */
 final class KeyedRewrite {
   private final StoredFiles stored;
@@ -35,22 +35,22 @@ final class KeyedRewrite {
   }
 
   /**
-   * Which rows go.
+   * The keys of the rows to remove.
    *
-   * @param relation text of a relation with the columns weir_key_0, weir_key_1 and so on, one row a
-   *     key
-   * @param range a predicate that is true for every row of those keys
-   * @param replacement a relation with those columns and the table's: rows that come in the place
-   *     of the old; null when none do
+   * @param relation SQL for a relation with one row per key, in columns weir_key_0, weir_key_1 and
+   *     so on
+   * @param range a predicate that matches every row with one of these keys
+   * @param replacement a relation with those key columns and the table's columns, holding the
+   *     replacement rows; null to only delete
    */
   record Keys(String relation, Expression range, @Nullable String replacement) {}
 
   /**
-   * Files that go and files that come.
+   * The files to remove from and add to the table.
    *
-   * @param removed data files
-   * @param deletes what deletes rows of those and of no others
-   * @param rows that had one of the keys
+   * @param removed the replaced data files
+   * @param deletes the delete files that apply only to the replaced data files
+   * @param rows the number of rows that matched a key
    */
   record Outcome(
       List<DataFile> removed, DeleteFileSet deletes, List<WrittenFile> written, long rows) {
@@ -61,7 +61,7 @@ final class KeyedRewrite {
     return "weir_key_" + index;
   }
 
-  /** Columns of the key under the names that {@link Keys} has for them. */
+  /** Returns a select list that renames the key columns as {@link Keys} expects. */
   static String renamedKeys(List<String> key) {
     return IntStream.range(0, key.size())
         .mapToObj(i -> SqlText.name(key.get(i)) + " AS " + keyName(i))
@@ -113,9 +113,7 @@ final class KeyedRewrite {
         rows);
   }
 
-  /**
-   * How many rows of each file have one of the keys, by its path; files without any are left out.
-   */
+  /** Counts the matching rows in each file, by path. Files without a match are omitted. */
   private static Map<String, Long> hits(
       StatementRun run,
       DuckDBConnection connection,
@@ -152,7 +150,7 @@ final class KeyedRewrite {
 
   private static String sameKey(TableLayout layout) {
     List<String> key = layout.identity();
-    // Other columns than a key's may have no value; two rows without one are the same there.
+    // Without a primary key, the identifying columns may be NULL, and two NULLs must match.
     String same = layout.keyColumns().isEmpty() ? " IS NOT DISTINCT FROM k." : " = k.";
     return IntStream.range(0, key.size())
         .mapToObj(i -> "f." + SqlText.name(key.get(i)) + same + keyName(i))
@@ -160,9 +158,10 @@ final class KeyedRewrite {
   }
 
   /**
-   * The rows that a file has afterwards.
+   * Returns a query for a file's rows after the change.
    *
-   * @param kept what is kept of them: the table's columns, and perhaps those with their history
+   * @param kept the output layout: the table's columns, plus the row lineage columns if the table
+   *     has them
    */
   private static String query(
       Table table, Source file, TableLayout layout, TableLayout kept, Keys keys) {
@@ -197,7 +196,10 @@ final class KeyedRewrite {
     return field.fieldId() == MetadataColumns.ROW_ID.fieldId();
   }
 
-  /** A changed row stays the same row, and is as old as the commit that changes it. */
+  /**
+   * An updated row keeps its row ID, and inherits its sequence number from the commit that updates
+   * it.
+   */
   private static String changed(Types.NestedField field, TableLayout layout) {
     String name = SqlText.name(field.name());
     return layout.schema().findField(field.fieldId()) != null

@@ -10,20 +10,20 @@ import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a load has happened, kept as a property of the table and written in the very commit that
- * adds its rows: whoever sends the load again, because nobody heard how it ended, adds nothing. Not
- * kept in the snapshot, which is forgotten one day.
+ * Makes a load idempotent. The load ID is stored as a table property in the same commit that adds
+ * the rows, so a client that retries after an unknown outcome adds nothing. It is not stored in the
+ * snapshot, because snapshots expire.
  *
- * @param id what the sender calls the load; null: it is not recorded
+ * @param id the client's ID for the load; null if the load is not recorded
  */
 public record LoadRecord(@Nullable String id) {
-  /** What the names of these properties start with; the id follows. */
+  /** The prefix of the table properties; the load ID follows it. */
   public static final String PREFIX = "weir.loaded.";
 
-  /** A load that may happen any number of times. */
+  /** A load without an ID, which can be repeated. */
   public static final LoadRecord NONE = new LoadRecord(null);
 
-  /** Loads that one table remembers: each commit writes them all. */
+  /** Maximum number of load IDs per table, because every commit rewrites all properties. */
   public static final int RECORDS_MAX = 2_000;
 
   private static final int ID_LENGTH_MAX = 2_000;
@@ -32,15 +32,15 @@ public record LoadRecord(@Nullable String id) {
     if (id != null && (id.isBlank() || id.length() > ID_LENGTH_MAX)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "load_id has 1 to " + ID_LENGTH_MAX + " characters, this one " + id.length(),
-          "Name the file, or leave load_id out.");
+          "load_id must have 1 to " + ID_LENGTH_MAX + " characters, but has " + id.length(),
+          "Use the file name as the load_id, or omit the option.");
     }
   }
 
   /**
-   * Whether the load has happened.
+   * Returns whether the load has already been committed.
    *
-   * @throws WeirException BAD_REQUEST when it has not and the table can remember no more
+   * @throws WeirException BAD_REQUEST if it has not and the table has reached its limit of load IDs
    */
   public boolean isIn(Table table) {
     if (id == null) {
@@ -53,18 +53,19 @@ public record LoadRecord(@Nullable String id) {
     if (known >= RECORDS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the table remembers " + RECORDS_MAX + " loads, which is the most",
-          "Leave load_id out, or load several files as one.");
+          "the table has reached its limit of " + RECORDS_MAX + " recorded load IDs",
+          "Omit load_id, or combine several files into one load.");
     }
     return false;
   }
 
   /**
-   * Commits an overwrite and the record, both or neither. Rows that anybody has added since the
-   * snapshot that {@code changes} starts from make it fail, because they may be those of this load.
+   * Atomically commits an overwrite and the load ID. Fails if any rows were added since the
+   * overwrite's base snapshot, because they could be from a concurrent attempt of this load.
    *
-   * @param queryId of the load
-   * @param changes says what is overwritten, and from which snapshot on others are in the way
+   * @param queryId the load's query ID
+   * @param changes configures the overwrite, including the snapshot from which conflicts are
+   *     detected
    */
   void commit(Table table, String queryId, Consumer<OverwriteFiles> changes) {
     if (id == null) {
@@ -84,7 +85,7 @@ public record LoadRecord(@Nullable String id) {
     transaction.commitTransaction();
   }
 
-  /** Commits the record of a load without rows. */
+  /** Commits the ID of a load that has no rows. */
   void commitAlone(Table table, String queryId) {
     if (id != null) {
       CatalogCalls.run(
@@ -93,7 +94,7 @@ public record LoadRecord(@Nullable String id) {
     }
   }
 
-  /** Makes the record a part of {@code transaction}. */
+  /** Adds the load ID to {@code transaction}. */
   void writeTo(Transaction transaction, String queryId) {
     if (id != null) {
       transaction.updateProperties().set(PREFIX + id, queryId).commit();

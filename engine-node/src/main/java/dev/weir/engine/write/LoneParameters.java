@@ -12,21 +12,21 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds parameters that are a whole value, as both are in {@code VALUES (?, ?)}. Stateless. */
+/** Finds parameters that form an entire column value, like both in {@code VALUES (?, ?)}. */
 final class LoneParameters {
-  /** What ends the list of columns of a SELECT. */
+  /** Keywords that end a select list. */
   private static final Set<String> LIST_ENDS =
       Set.of("FROM", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "UNION", "EXCEPT", "INTERSECT");
 
   private LoneParameters() {}
 
-  /** Whether the value is a parameter and nothing else. */
+  /** Returns whether the value consists of only a parameter. */
   static boolean isLone(SqlSlice value) {
     return value.parameters().size() == 1
         && value.parameters().getFirst().length() == value.text().length();
   }
 
-  /** Number of the column, from 0, by index of the parameter that is its value. */
+  /** Maps the index of each such parameter to the zero-based index of its column. */
   static Map<Integer, Integer> of(SqlSlice query) {
     String sql = query.text();
     Map<Integer, SqlSlice.Parameter> parameters =
@@ -62,7 +62,7 @@ final class LoneParameters {
     return columns;
   }
 
-  /** Whether the next token is one that no value goes on with. */
+  /** Returns whether the next token ends the value. */
   private static boolean endsValue(String sql, int end) {
     List<Token> next = SqlLexer.tokenize(sql, end, 1);
     if (next.isEmpty()) {

@@ -16,12 +16,13 @@ import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Compares the values of a file or Arrow stream with their columns. A narrowed value is refused. A
- * rounded value gives a warning, or is refused if the client cannot receive warnings.
+ * Checks that the values of a file or Arrow stream fit their columns without loss. A narrowed value
+ * is rejected. A rounded value produces a warning, or is rejected if the client cannot receive
+ * warnings.
  *
- * @param relation text behind FROM
- * @param place an expression for the position of a row, such as {@code line 4}
- * @param sent by column of the table, an expression for the value as it was sent
+ * @param relation SQL for a FROM clause
+ * @param place a SQL expression for a row's position, such as {@code line 4}
+ * @param sent SQL expressions for the unconverted values, by table column
  */
 record LossCheck(
     DuckDBConnection connection, String relation, String place, Map<String, String> sent) {
@@ -29,7 +30,7 @@ record LossCheck(
   private record Probe(Types.NestedField column, ValueLoss loss, String expression) {}
 
   /**
-   * Reads only the columns whose types permit a loss.
+   * Runs the check, reading only the columns whose types allow a loss.
    *
    * @throws WeirException VALUE_ERROR
    */

@@ -7,9 +7,9 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.util.ThreadPools;
 
 /**
- * Chooses who reads and writes the manifests of a table for Iceberg. Its own pool is asked every 10
- * ms whether it is done ({@code org.apache.iceberg.util.Tasks}), about five times in a commit; that
- * is worth it only where many manifests are far away.
+ * Chooses the executor on which Iceberg reads and writes a table's manifests. Iceberg polls its
+ * worker pool for completion every 10 ms ({@code org.apache.iceberg.util.Tasks}), about five times
+ * per commit, so the pool pays off only for many remote manifests.
  */
 public final class ManifestWork {
   private static final int FEW = 4;
@@ -17,7 +17,7 @@ public final class ManifestWork {
 
   private ManifestWork() {}
 
-  /** The calling thread or Iceberg's pool; nobody may shut it down. */
+  /** Returns a direct executor or Iceberg's shared pool. The caller must not shut it down. */
   public static ExecutorService of(Table table) {
     Snapshot now = table.currentSnapshot();
     boolean here = table.location().startsWith("file:");

@@ -19,9 +19,9 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A relation of the SQL engine whose columns go to columns of a table: converted to their types,
- * what is missing the column's default. When a conversion fails it looks for the row and column
- * that did.
+ * A DuckDB relation mapped to the columns of a table. Values are cast to the column types, and
+ * omitted columns get their defaults. If a cast fails, the offending row and column are located for
+ * the error message.
  */
 public class MappedSource implements RowSource {
   private final DuckDBConnection connection;
@@ -35,10 +35,10 @@ public class MappedSource implements RowSource {
   /**
    * A column of the relation.
    *
-   * @param expression over the relation
-   * @param engineType as DuckDB's DESCRIBE prints it
-   * @param sent expression for the value before any conversion; null if it is not checked for loss,
-   *     as the values of SQL statements are not
+   * @param expression a SQL expression over the relation
+   * @param engineType the type as reported by DuckDB's DESCRIBE
+   * @param sent an expression for the value before any conversion; null to skip the loss check, as
+   *     for values from SQL statements
    */
   public record Column(String expression, String engineType, @Nullable String sent) {
     public Column(String expression, String engineType) {
@@ -47,11 +47,11 @@ public class MappedSource implements RowSource {
   }
 
   /**
-   * @param relation text behind FROM
-   * @param line expression for the line of a file that a row is in; null: rows are counted
-   * @param columns by the exact name of the table's column
-   * @param failures what a failure means when no single value is to blame
-   * @param onClose gives back what the source holds
+   * @param relation SQL for a FROM clause
+   * @param line an expression for a row's line number in the file; null to count rows instead
+   * @param columns the source columns, by exact table column name
+   * @param failures translates a failure that no single value caused
+   * @param onClose releases the source's resources
    */
   public MappedSource(
       DuckDBConnection connection,
@@ -132,7 +132,7 @@ public class MappedSource implements RowSource {
     };
   }
 
-  /** An expression over the relation that numbers its rows from 1, for messages. */
+  /** Returns an expression that numbers the relation's rows from 1, for messages. */
   String rowNumber() {
     return "row_number() OVER ()";
   }
@@ -243,7 +243,7 @@ public class MappedSource implements RowSource {
     }
   }
 
-  /** Names and types of a relation's columns, in order. */
+  /** Returns the names and types of a query's columns, in order. */
   public static List<Map.Entry<String, String>> describe(
       StatementRun run, DuckDBConnection connection, String query)
       throws SQLException, InterruptedException {

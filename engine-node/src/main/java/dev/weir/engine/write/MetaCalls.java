@@ -5,7 +5,10 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
 
-/** Calls of meta with failures of Weir. How long one may take, its stub says. Thread-safe. */
+/**
+ * Calls the meta service and translates its gRPC errors to Weir errors. The stub determines the
+ * timeout. Thread-safe.
+ */
 public final class MetaCalls {
   private final MetaServiceBlockingStub stub;
 
@@ -13,7 +16,6 @@ public final class MetaCalls {
     this.stub = stub;
   }
 
-  /** Makes one call. */
   public <T> T call(Function<MetaServiceBlockingStub, T> request) {
     try {
       return request.apply(stub);

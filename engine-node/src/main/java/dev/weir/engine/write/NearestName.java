@@ -7,21 +7,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the name that somebody probably meant. Stateless. */
+/** Suggests the intended name for a misspelled one. */
 public final class NearestName {
   private static final int LENGTH_MAX = 100;
   private static final int NAMES_SHOWN = 20;
 
   private NearestName() {}
 
-  /** The nearest of {@code names} when it is near enough to be a slip. */
+  /** Returns the closest of {@code names}, if it is close enough to be a typo. */
   public static Optional<String> of(String wrong, Collection<String> names) {
     return wrong.length() > LENGTH_MAX
         ? Optional.empty()
         : Optional.ofNullable(Similarity.nearest(wrong, names));
   }
 
-  /** COLUMN_NOT_FOUND, with the nearest of {@code names} as a hint. */
+  /** Returns a COLUMN_NOT_FOUND error that suggests the closest of {@code names}. */
   public static WeirException unknownColumn(String wrong, List<String> names) {
     int shown = Math.min(NAMES_SHOWN, names.size());
     String list = String.join(", ", names.subList(0, shown)) + (shown < names.size() ? " …" : "");
@@ -30,6 +30,6 @@ public final class NearestName {
         "the table has no column " + wrong,
         of(wrong, names)
             .map(nearest -> "Did you mean " + nearest + "?")
-            .orElse("Its columns: " + list));
+            .orElse("Available columns: " + list));
   }
 }

@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import org.duckdb.DuckDBDriver;
 
 /**
- * Rewrites Parquet files of position deletes whose data files are elsewhere now. They are small and
- * rare, so each has an SQL engine of its own. Thread-safe.
+ * Rewrites Parquet position delete files whose data files have moved. Such files are small and
+ * rare, so each rewrite uses its own DuckDB instance. Thread-safe.
  */
 public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
   private static final String FIELD_IDS = "{file_path: 2147483546, pos: 2147483545}";
@@ -31,7 +31,7 @@ public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
   private final Path folder;
 
   /**
-   * @param folder for files in the making; made when one is needed
+   * @param folder the directory for temporary files; created on demand
    */
   public MovedPositionDeletes(ObjectStore store, Path folder) {
     this.store = store;
@@ -58,7 +58,7 @@ public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
     }
   }
 
-  /** Whether there was anything to change. */
+  /** Writes the rewritten file. Returns false, writing nothing, if no path has changed. */
   private static boolean rewrite(Path old, Path made, UnaryOperator<String> today)
       throws SQLException {
     String rows = "read_parquet(" + SqlText.string(old.toString()) + ")";
@@ -81,7 +81,7 @@ public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
           insert.execute();
         }
       }
-      // Without the copy of the deleted row that the format allows beside them; nobody reads it.
+      // Drops the optional copy of the deleted row, which readers do not use.
       statement.execute(
           "COPY (SELECT new_path AS file_path, pos FROM "
               + rows

@@ -24,8 +24,8 @@ import org.apache.iceberg.io.FileIO;
 /**
  * Objects that are orphans unless table metadata turns out to reference them.
  *
- * <p>References are compared by file name, not by location. A location has many spellings (s3a, a
- * data folder that was moved), and an accidental match only retains a file. Not thread-safe.
+ * <p>References are compared by file name, not by location: a location can be written in several
+ * ways (s3a, a moved data directory), and a false match merely retains a file. Not thread-safe.
  */
 final class OrphanCandidates {
   private final Map<String, List<ObjectInfo>> byName = new HashMap<>();
@@ -48,8 +48,8 @@ final class OrphanCandidates {
   }
 
   /**
-   * Drops every file that the current metadata of a table references. Branches and tags point to
-   * snapshots, all of which are visited.
+   * Removes from the candidates every file that the table's current metadata references. All
+   * snapshots are visited, which covers branches and tags.
    *
    * @throws NotFoundException if a manifest is missing, so that some references are unknown
    */
@@ -60,7 +60,7 @@ final class OrphanCandidates {
     }
   }
 
-  /** As {@link #retainCurrent} for older metadata, whose snapshots may have been expired. */
+  /** Like {@link #retainCurrent}, for older metadata whose snapshots may have been expired. */
   void retainPrevious(TableMetadata table, FileIO io) {
     retainStatistics(table);
     for (Snapshot snapshot : table.snapshots()) {

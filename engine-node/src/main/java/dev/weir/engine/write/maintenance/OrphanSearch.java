@@ -21,22 +21,25 @@ import org.apache.iceberg.io.FileIO;
 
 /**
  * Searches folders of the object store for old files that no metadata in the same folder
- * references. Folders are key prefixes that end in a slash. Thread-safe.
+ * references. A folder is a key prefix that ends in a slash. Thread-safe.
  */
 final class OrphanSearch {
-  /** Orphans that one VACUUM deletes; the next one continues. */
+  /** Maximum number of orphans that one VACUUM deletes; the next run continues with the rest. */
   static final int ORPHANS_MAX = 100_000;
 
-  /** Objects that are held in memory and checked against the metadata together. */
+  /** Maximum number of objects held in memory and checked against the metadata in one batch. */
   private static final int BATCH_MAX = 200_000;
 
   private static final int PAGE = 1_000;
 
-  /** Relative to a table's folder. Escaped names could be spelled differently in a manifest. */
+  /**
+   * Matches candidate keys relative to a table's folder. Names that need escaping are excluded,
+   * because a manifest could spell them differently.
+   */
   private static final Pattern TABLE_FILE =
       Pattern.compile("(data|metadata)/(.+/)?[\\w.-]+\\.(parquet|avro|orc|puffin|stats)");
 
-  /** Relative to a namespace's folder: a data file as {@link FilePublisher} names it. */
+  /** Matches data files named by {@link FilePublisher}, relative to a namespace's folder. */
   private static final Pattern OWN_DATA_FILE =
       Pattern.compile(
           "([^/]+/)data/(.+/)?\\p{XDigit}{12}-\\p{XDigit}{4}-\\p{XDigit}{8}-\\d+-[\\p{XDigit}-]{36}"
@@ -47,7 +50,7 @@ final class OrphanSearch {
   private final Instant cutoff;
 
   /**
-   * @param cutoff files that were modified later are never orphans
+   * @param cutoff files modified after this time are never orphans
    */
   OrphanSearch(ObjectStore store, Instant cutoff) {
     this.store = store;
@@ -56,11 +59,11 @@ final class OrphanSearch {
   }
 
   /**
-   * The orphans in a table's folder.
+   * Returns the orphans in a table's folder.
    *
-   * <p>Every metadata file in the folder counts, not only the current one. Running queries read
-   * older versions, a restored catalog points to an older version and is followed by newer ones,
-   * and a table that this catalog does not know may share the folder.
+   * <p>References from every metadata file in the folder count, not only from the current one:
+   * running queries read older versions, a restored catalog points to an older version while newer
+   * ones exist, and a table unknown to this catalog may share the folder.
    *
    * @throws NotFoundException if a manifest of {@code current} is missing
    */
@@ -100,10 +103,11 @@ final class OrphanSearch {
   }
 
   /**
-   * The files of tables that Weir began to create in a namespace and never committed. A folder with
-   * a metadata file is a table, even if it was dropped from the catalog, and is left alone.
+   * Returns the files of tables that Weir started to create in a namespace but never committed. A
+   * folder with a metadata file is a table, even if it was dropped from the catalog, and is
+   * skipped.
    *
-   * @param inUse whether a folder overlaps the location of a table
+   * @param inUse tests whether a folder overlaps the location of a table
    */
   List<ObjectInfo> inUncommittedTables(String namespaceFolder, Predicate<String> inUse) {
     Set<String> folders = new LinkedHashSet<>();

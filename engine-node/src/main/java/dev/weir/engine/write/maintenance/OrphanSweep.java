@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what processes that were killed have left: files in the making, and data files beside a
- * table's that no snapshot names. Only files of a journal are looked at, so that nothing of another
- * writer is ever touched. Not thread-safe.
+ * Cleans up after killed processes: deletes their staging files, and the data files they published
+ * but never committed. Only journaled files are considered, so files of other writers are never
+ * touched. Not thread-safe.
  */
 public final class OrphanSweep {
   private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
@@ -40,7 +40,8 @@ public final class OrphanSweep {
   private final SupportsNamespaces namespaces;
 
   /**
-   * @param catalog with the right to see every table: a table that it does not show has no files
+   * @param catalog must be able to see every table, because files of an invisible table count as
+   *     unreferenced
    */
   public OrphanSweep(ObjectStore store, Catalog catalog, SupportsNamespaces namespaces) {
     this.store = store;
@@ -49,9 +50,10 @@ public final class OrphanSweep {
   }
 
   /**
-   * @param root staging folder of the node
-   * @param ageMillis younger work is left alone: a commit of it may still be under way elsewhere
-   * @return how many data files were removed
+   * @param root the node's staging directory
+   * @param ageMillis the minimum age of work to clean up; the commit of newer work may still be in
+   *     progress in the catalog
+   * @return the number of data files removed
    */
   public int sweep(Path root, long ageMillis) throws IOException {
     int removed = 0;
@@ -66,7 +68,7 @@ public final class OrphanSweep {
               removed += remove(StagedWork.journalled(work));
               Staging.deleteFolder(work);
             } catch (RuntimeException unreadable) {
-              // A table that cannot be read may have the files: they stay for a later start.
+              // An unreadable table may reference the files, so leave them for a later start.
               LOG.warn("sweep.postponed work=" + work, unreadable);
               all = false;
             }
@@ -111,7 +113,10 @@ public final class OrphanSweep {
     return orphans.size();
   }
 
-  /** Null for what is elsewhere, as are the journals of older versions in a moved folder. */
+  /**
+   * Returns null for a location outside the store, such as one journaled by an older version before
+   * the directory was moved.
+   */
   private @Nullable String keyOf(String location) {
     try {
       return store.keyOf(location);
@@ -121,8 +126,8 @@ public final class OrphanSweep {
   }
 
   /**
-   * Looks at all files that a snapshot has, not at those that it added: when another tool has
-   * expired the one that added a file, later ones still have it.
+   * Removes referenced files from {@code orphans}. Checks all files of each snapshot, not only
+   * those it added, because another tool may have expired the snapshot that added a file.
    */
   private void keepNamed(Table table, Set<String> orphans) throws IOException {
     Set<String> seen = new HashSet<>();
