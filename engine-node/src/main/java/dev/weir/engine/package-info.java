@@ -1,4 +1,4 @@
-/** The engine node: gateway and compute. */
+/** The engine node, in its gateway and compute roles. */
 @NullMarked
 package dev.weir.engine;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Which column of one table a name in an expression means. */
+/** Resolves a name in an expression to a column of one particular table. */
 @FunctionalInterface
 interface ColumnScope {
 
-  /** The column, or null when the name means something else, or may. */
+  /** Returns the column, or null if the name may refer to anything else. */
   @Nullable NestedField find(List<String> names);
 }

@@ -14,18 +14,18 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A constant that a column is compared with. Only what compares in Iceberg's metadata exactly as it
- * does in the SQL engine becomes a value for pruning; anything else is left to the engine.
+ * A constant that a column is compared with. It is used for pruning only if Iceberg's metadata
+ * compares it exactly as DuckDB does; other comparisons are left to DuckDB.
  *
- * @param kind what it was written as
- * @param text its value
+ * @param kind the kind of literal
+ * @param text the value as a string
  */
 record Constant(Kind kind, String text) {
   private static final Set<String> TEMPORAL_TYPES =
       Set.of("DATE", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "TIMESTAMP WITH TIME ZONE");
   private static final int DATE_CHARS = 10;
 
-  /** What a constant was written as. */
+  /** The kind of literal. */
   enum Kind {
     NUMBER,
     TEXT,
@@ -33,7 +33,10 @@ record Constant(Kind kind, String text) {
     BOOLEAN
   }
 
-  /** The constant that an expression is, or null when it is none. */
+  /**
+   * Returns the constant value of an expression, or null if the expression is not a supported
+   * constant.
+   */
   static @Nullable Constant of(JsonNode expression, List<@Nullable Object> parameters) {
     return switch (SyntaxTree.text(expression, "class")) {
       case "CONSTANT" -> literal(expression.path("literal"));
@@ -46,7 +49,7 @@ record Constant(Kind kind, String text) {
             child != null
                 && child.kind() == Kind.TEXT
                 && TEMPORAL_TYPES.contains(type)
-                // A cast to DATE forgets the time of day.
+                // A cast to DATE discards the time of day.
                 && (!type.equals("DATE") || child.text().length() == DATE_CHARS)
                 && !expression.path("try_cast").asBoolean();
         yield temporal ? new Constant(Kind.TEMPORAL, child.text()) : null;
@@ -75,7 +78,10 @@ record Constant(Kind kind, String text) {
     }
   }
 
-  /** The constant of a value as requests carry it, or null when it has none. */
+  /**
+   * Converts a parameter or filter value of a request. Returns null for null or an unsupported
+   * type.
+   */
   static @Nullable Constant value(@Nullable Object value) {
     return switch (value) {
       case Long number -> new Constant(Kind.NUMBER, number.toString());
@@ -90,7 +96,10 @@ record Constant(Kind kind, String text) {
     };
   }
 
-  /** The value to compare a column of that type with, as Iceberg's expressions take it, or null. */
+  /**
+   * Returns the Iceberg literal for comparison with a column of the given type, or null if there is
+   * no exact equivalent.
+   */
   @Nullable Object as(Type type) {
     try {
       return switch (type.typeId()) {
@@ -113,7 +122,10 @@ record Constant(Kind kind, String text) {
     return kind == Kind.TEXT || kind == Kind.TEMPORAL;
   }
 
-  /** Numbers with an exponent are floating-point to the engine, and compare as such. */
+  /**
+   * Returns the exact numeric value. Excludes numbers with an exponent, which DuckDB compares as
+   * floating point.
+   */
   private @Nullable BigDecimal number() {
     boolean exact = kind == Kind.NUMBER || kind == Kind.TEXT;
     return exact && text.matches("-?\\d+(\\.\\d+)?") ? new BigDecimal(text) : null;
@@ -133,7 +145,10 @@ record Constant(Kind kind, String text) {
     return scaled.precision() <= type.precision() ? scaled : null;
   }
 
-  /** Zero has two signs, which Iceberg tells apart and the engine does not. */
+  /**
+   * Returns the value as a double. Excludes zero, because Iceberg distinguishes -0.0 from 0.0 and
+   * DuckDB does not.
+   */
   private @Nullable Double real() {
     BigDecimal number = number();
     return number == null || number.signum() == 0 ? null : number.doubleValue();

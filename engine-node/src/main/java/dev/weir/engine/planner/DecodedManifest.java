@@ -6,11 +6,11 @@ import java.util.List;
 import org.apache.iceberg.DataFile;
 
 /**
- * What a manifest lists, kept in memory. Immutable.
+ * The decoded entries of a manifest, cached in memory. Immutable.
  *
- * @param files its entries
- * @param common what all their locations start with
- * @param plain whether no location has a level {@code ..} or the like
+ * @param files the manifest's data files
+ * @param common the longest common prefix of the files' locations
+ * @param plain whether no location contains a segment such as {@code ..}
  */
 record DecodedManifest(List<DataFile> files, String common, boolean plain) {
 
@@ -30,7 +30,10 @@ record DecodedManifest(List<DataFile> files, String common, boolean plain) {
     return new DecodedManifest(List.copyOf(files), common, plain);
   }
 
-  /** Checks each file only if their common prefix does not prove that all are in the location. */
+  /**
+   * Verifies that all files are within the table's location. Checks them individually only if their
+   * common prefix does not prove it.
+   */
   void requireWithin(LocationGuard guard) {
     if (!plain || !guard.holds(common)) {
       files.forEach(file -> guard.require(file.location()));

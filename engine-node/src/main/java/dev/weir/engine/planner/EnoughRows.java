@@ -7,13 +7,13 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many rows of its one table a statement needs at most: those of its LIMIT, when nothing stands
- * between them and the answer. Pure.
+ * Finds the row limit that can be pushed down to a single-table query: its LIMIT plus OFFSET,
+ * provided that no clause filters, reorders or aggregates the rows. Stateless.
  */
 public final class EnoughRows {
   private EnoughRows() {}
 
-  /** 0: all of them, as far as is known. */
+  /** Returns the number of rows that suffices, or 0 if all rows may be needed. */
   public static long of(ParsedStatement statement, Resolution resolution) {
     JsonNode select = statement.root();
     boolean plain =
@@ -35,7 +35,7 @@ public final class EnoughRows {
       return 0;
     }
     for (JsonNode item : select.path("select_list")) {
-      // A function may make one row of all, or many of one.
+      // A function may aggregate rows or expand one row into many.
       String type = SyntaxTree.text(item, "type");
       if (!type.equals("COLUMN_REF") && !type.equals("STAR")) {
         return 0;
@@ -47,7 +47,7 @@ public final class EnoughRows {
     }
     Long rows = number(limit.path("limit"));
     Long before = limit.hasNonNull("offset") ? number(limit.path("offset")) : Long.valueOf(0);
-    // Nobody needs to be told of no rows by a database.
+    // At least 1, because 0 means no limit.
     return rows == null || before == null ? 0 : Math.max(1, rows + before);
   }
 

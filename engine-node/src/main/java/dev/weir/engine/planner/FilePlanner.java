@@ -25,9 +25,9 @@ import org.apache.iceberg.expressions.Projections;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * Finds the data files of a snapshot that may hold matching rows, by partition and by the bounds in
- * its manifests. Manifests never change, so their entries are kept decoded: planning a table that
- * was read before touches no file. Thread-safe.
+ * Finds the data files of a snapshot that may contain matching rows, pruning by partition and by
+ * column bounds. Manifests are immutable and cached in decoded form, so planning a previously read
+ * table does no I/O. Thread-safe.
  */
 public final class FilePlanner {
   private final FileIO io;
@@ -35,7 +35,9 @@ public final class FilePlanner {
   private final SnapshotDeletes deletes;
 
   /**
-   * @param entriesMax data files of manifests that are kept decoded
+   * Creates the planner.
+   *
+   * @param entriesMax maximum number of cached manifest entries
    */
   public FilePlanner(FileIO io, int entriesMax) {
     this.io = io;
@@ -49,9 +51,11 @@ public final class FilePlanner {
   }
 
   /**
-   * @param predicate rows that are needed satisfy it; {@code alwaysTrue} for all rows
-   * @throws WeirException PERMISSION_DENIED for a snapshot with files outside of the table's
-   *     folder, CORRUPT_DATA_FILE for a manifest that cannot be read
+   * Plans the scan of a table.
+   *
+   * @param predicate satisfied by every needed row; {@code alwaysTrue} for all rows
+   * @throws WeirException PERMISSION_DENIED if the snapshot has files outside the table's location,
+   *     CORRUPT_DATA_FILE if a manifest cannot be read
    */
   public PlannedTable plan(ResolvedTable table, Expression predicate) {
     Snapshot snapshot = table.snapshot();
@@ -100,7 +104,7 @@ public final class FilePlanner {
 
   private static Evaluator partition(ResolvedTable table, int specId, Expression predicate) {
     PartitionSpec spec = table.metadata().specsById().get(specId);
-    // Specs know columns by their present names; an older schema may call them otherwise.
+    // Partition specs use the current column names, which may differ from those of an older schema.
     Expression projected =
         spec.isUnpartitioned() || table.schema().schemaId() != table.metadata().currentSchemaId()
             ? Expressions.alwaysTrue()
@@ -110,7 +114,7 @@ public final class FilePlanner {
 
   private List<DataFile> entries(ResolvedTable table, ManifestFile manifest, LocationGuard guard) {
     DecodedManifest decoded = manifests.load(manifest.path(), path -> read(table, manifest));
-    // For every table again: a manifest of another table may be in the cache already.
+    // Check on every use: the cached manifest may have been loaded for another table.
     decoded.requireWithin(guard);
     return decoded.files();
   }

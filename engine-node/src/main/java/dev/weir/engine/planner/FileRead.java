@@ -6,25 +6,24 @@ import org.apache.iceberg.ContentFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data file, or one with deletes, that is read.
+ * The part of a data file or delete file that a statement reads.
  *
- * @param columns ids of the columns that may be looked at, without those inside of columns; null:
- *     all
- * @param rows that are needed; null: all. Row groups without any may be left out
+ * @param columns field IDs of the top-level columns that may be read; null for all columns
+ * @param rows the needed rows; null for all rows. Row groups without needed rows may be skipped
  */
 public record FileRead(
     ContentFile<?> file, @Nullable Set<Integer> columns, @Nullable NeededRows rows) {
-  /** All rows of some columns. */
+  /** Creates a read of all rows of the given columns. */
   public FileRead(ContentFile<?> file, @Nullable Set<Integer> columns) {
     this(file, columns, null);
   }
 
-  /** All of a file. */
+  /** Returns a read of the whole file. */
   public static FileRead all(ContentFile<?> file) {
     return new FileRead(file, null);
   }
 
-  /** What two reads of the same file need together. */
+  /** Returns a read that covers both this read and another read of the same file. */
   public FileRead with(FileRead other) {
     NeededRows both = rows == other.rows ? rows : null;
     if (columns == null || other.columns == null) {

@@ -9,7 +9,10 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** A filter of a request as what it says of a column. Never stricter than the filter. Pure. */
+/**
+ * Converts a request's table filter to an Iceberg pruning predicate that is never stricter than the
+ * filter. Stateless.
+ */
 final class FilterPredicate {
   private FilterPredicate() {}
 

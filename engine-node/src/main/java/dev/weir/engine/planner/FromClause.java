@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The FROM of one SELECT: its tables, and for each the conditions that every row of it has to meet
- * to be of any use. A condition holds for both sides of an inner join, for the preserved side of an
- * outer join, and the ON of an outer join for the other side. Pure.
+ * The FROM clause of one SELECT: its tables and, for each, the conditions that can be pushed down
+ * to it. Conditions apply to both sides of an inner join. In an outer join, enclosing conditions
+ * apply to the preserved side and the ON condition to the other side.
  */
 final class FromClause {
   private final Map<JsonNode, List<JsonNode>> conditions = new IdentityHashMap<>();
@@ -32,17 +32,17 @@ final class FromClause {
     return from;
   }
 
-  /** Everything that has a name in the FROM. */
+  /** Returns the FROM items, with joins flattened. */
   List<JsonNode> items() {
     return items;
   }
 
-  /** What rows of a base table have to meet; empty when nothing is known. */
+  /** Returns the conditions that the rows of a base table must satisfy; empty if none are known. */
   List<JsonNode> conditionsOf(JsonNode table) {
     return conditions.getOrDefault(table, List.of());
   }
 
-  /** Whether an outer join gives that name to a mix of two columns. */
+  /** Returns whether an outer join may merge two columns under this name. */
   boolean isMerged(String column) {
     return natural || mergedColumns.contains(column.toLowerCase(Locale.ROOT));
   }

@@ -5,27 +5,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table that is read from the SQL engine's own format.
+ * A scan of a table held in DuckDB's native format: a hot tier table or the fetched rows of an
+ * external table.
  *
- * @param relation what stands for it in a FROM; it has the columns by their names
- * @param columns ids of the columns that it has
- * @param outsideSql what a database outside was asked for it; null for a table of the catalog
- * @param warnings about values that were rounded or converted when they were fetched
+ * @param relation the name to use in a FROM clause; its columns have the table's column names
+ * @param columns field IDs of the available columns
+ * @param outsideSql the query sent to the external database; null for an Iceberg table
+ * @param warnings warnings about values that were rounded or converted during the fetch
  */
 public record HotScan(
     String relation, Set<Integer> columns, @Nullable String outsideSql, List<String> warnings) {
-  /** Of a table of the catalog. */
+  /** Creates the scan of a hot tier table. */
   public HotScan(String relation, Set<Integer> columns) {
     this(relation, columns, null, List.of());
   }
 
-  /** Defensive copies. */
+  /** Makes defensive copies. */
   public HotScan {
     columns = Set.copyOf(columns);
     warnings = List.copyOf(warnings);
   }
 
-  /** The same scan with those warnings. */
+  /** Returns a copy with the given warnings. */
   public HotScan withWarnings(List<String> found) {
     return new HotScan(relation, columns, outsideSql, found);
   }

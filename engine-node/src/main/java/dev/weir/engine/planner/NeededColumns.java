@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which columns of the tables that it names one query may look at; never too few. Found by names
- * alone, without binding: whatever is called like a column may be it. Without recursion, because
- * trees are deep. Pure.
+ * Finds the columns that a query may read from each table, erring on the side of too many. Matches
+ * by name only, without binding: any identifier that equals a column name counts as a reference.
+ * Iterative, because syntax trees can be very deep.
  */
 final class NeededColumns {
-  /** A node, and the tables in the FROM of the innermost SELECT around it. */
+  /** A node to visit, with the tables in the FROM clause of the innermost enclosing SELECT. */
   private record Visit(JsonNode node, List<JsonNode> from) {}
 
   private final Map<JsonNode, TableReference> tables;
@@ -30,17 +30,17 @@ final class NeededColumns {
   private final Set<String> names = new HashSet<>();
   private final Set<JsonNode> whole = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Tables whose columns the query takes in their order. */
+  /** Tables whose columns the query uses by position. */
   private final Set<JsonNode> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Expressions whose value nobody looks at. */
+  /** Expressions whose values are never used. */
   private final Set<JsonNode> idle = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private NeededColumns(Map<JsonNode, TableReference> tables) {
     this.tables = tables;
   }
 
-  /** Reads the tree of a query, common table expressions and subqueries included. */
+  /** Analyzes a query, including its common table expressions and subqueries. */
   static NeededColumns of(ParsedStatement statement) {
     NeededColumns needed = new NeededColumns(statement.tables());
     needed.open.push(new Visit(statement.root(), List.of()));
@@ -50,20 +50,20 @@ final class NeededColumns {
     return needed;
   }
 
-  /** Which columns of the table that a node of the tree names. */
+  /** Returns a predicate on column names that selects the needed columns of a table reference. */
   Predicate<String> of(JsonNode table) {
     return whole.contains(table) ? column -> true : this::isNamed;
   }
 
   /**
-   * Whether the answer depends on which columns the table has and on their order, as with {@code *}
-   * and with names that are given to columns by their place.
+   * Returns whether the result depends on the table's set and order of columns, as with {@code *}
+   * or positional column aliases.
    */
   boolean inOrder(JsonNode table) {
     return ordered.contains(table);
   }
 
-  /** Whether anything in the query is called so. */
+  /** Returns whether the name occurs anywhere in the query. */
   boolean isNamed(String column) {
     return names.contains(column.toLowerCase(Locale.ROOT));
   }
@@ -97,7 +97,10 @@ final class NeededColumns {
     }
   }
 
-  /** {@code x}, {@code t.x}, {@code x.field} and so on; {@code t} alone is the whole row. */
+  /**
+   * Handles {@code x}, {@code t.x}, {@code x.field} and so on. A bare table name {@code t} needs
+   * the whole row.
+   */
   private void readColumn(List<String> path) {
     path.forEach(this::addName);
     if (!path.isEmpty()) {
@@ -113,13 +116,16 @@ final class NeededColumns {
     if (relation.isEmpty()) {
       addOrdered(from);
     } else {
-      // A table, or a column with fields.
+      // The qualifier is either a table or a struct column.
       addOrdered(called(relation));
       addName(relation);
     }
   }
 
-  /** {@code ORDER BY ALL} is a star that stands for what is selected; it has no expression. */
+  /**
+   * Ignores the star of {@code ORDER BY ALL}, which has no expression and refers only to the select
+   * list.
+   */
   private void readOrder(JsonNode select) {
     for (JsonNode modifier : select.path("modifiers")) {
       for (JsonNode order : modifier.path("orders")) {
@@ -131,7 +137,7 @@ final class NeededColumns {
     }
   }
 
-  /** {@code EXISTS (SELECT * …)} asks for a row and looks at none of its columns. */
+  /** Ignores the select list of {@code EXISTS (SELECT * …)}, which only tests for a row. */
   private void readSubquery(JsonNode subquery) {
     JsonNode select = subquery.path("subquery").path("node");
     if (SyntaxTree.text(subquery, "subquery_type").endsWith("EXISTS") && isPlain(select)) {
@@ -139,7 +145,7 @@ final class NeededColumns {
     }
   }
 
-  /** Whether a SELECT has as many rows whatever it selects. */
+  /** Returns whether a SELECT's row count is independent of its select list. */
   private static boolean isPlain(JsonNode select) {
     return SyntaxTree.text(select, "type").equals("SELECT_NODE")
         && SyntaxTree.text(select, "aggregate_handling").equals("STANDARD_HANDLING")
@@ -165,7 +171,7 @@ final class NeededColumns {
     ordered.addAll(named);
   }
 
-  /** The tables that the query calls so. */
+  /** Returns the table references with the given name or alias. */
   private List<JsonNode> called(String name) {
     List<JsonNode> found = new ArrayList<>();
     tables.forEach(
@@ -179,7 +185,7 @@ final class NeededColumns {
     return found;
   }
 
-  /** The tables of a FROM that a star in its SELECT stands for. */
+  /** Returns the tables of a FROM clause that a star in its SELECT expands to. */
   private List<JsonNode> tablesIn(JsonNode from) {
     List<JsonNode> found = new ArrayList<>();
     Deque<JsonNode> rest = new ArrayDeque<>(List.of(from));

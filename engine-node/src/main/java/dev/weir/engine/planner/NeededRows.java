@@ -8,15 +8,19 @@ import org.apache.iceberg.expressions.Binder;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.InclusiveMetricsEvaluator;
 
-/** The rows that a statement needs of a table, as far as a condition tells. Thread-safe. */
+/**
+ * The rows that a statement needs from a table, as described by a pruning predicate. Thread-safe.
+ */
 public final class NeededRows {
   private final Schema schema;
   private final Set<Integer> columns;
   private final InclusiveMetricsEvaluator evaluator;
 
   /**
-   * @param schema of the table
-   * @param predicate that they meet, by names of the schema
+   * Creates the row selection.
+   *
+   * @param schema the table's schema
+   * @param predicate satisfied by every needed row; refers to the schema's columns by name
    */
   public NeededRows(Schema schema, Expression predicate) {
     this.schema = schema;
@@ -24,20 +28,20 @@ public final class NeededRows {
     this.evaluator = new InclusiveMetricsEvaluator(schema, predicate, true);
   }
 
-  /** The schema of the table. */
+  /** Returns the table's schema. */
   public Schema schema() {
     return schema;
   }
 
-  /** Ids of the columns that the condition is about. */
+  /** Returns the field IDs of the columns that the predicate references. */
   public Set<Integer> columns() {
     return columns;
   }
 
   /**
-   * Whether some may be in a data file, or in a part of one.
+   * Returns whether a data file or row group may contain needed rows.
    *
-   * @param part with what is known of the values of {@link #columns}
+   * @param part carries the statistics of {@link #columns}
    */
   public boolean mayBeIn(DataFile part) {
     return evaluator.eval(part);

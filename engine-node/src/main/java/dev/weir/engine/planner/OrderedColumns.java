@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The columns that a query takes in their order, as with {@code *}: another order, or other
- * columns, would give another answer under the same names. Pure.
+ * Finds the columns that a query uses by position, as with {@code *}. Reordering, adding or
+ * dropping such columns would silently change the result. Stateless.
  */
 public final class OrderedColumns {
   private OrderedColumns() {}
@@ -28,12 +28,13 @@ public final class OrderedColumns {
       RelationKey key =
           resolution.key(statement.tables().get(node), defaultNamespace, resolution.general());
       ResolvedRelation relation = resolution.relations().get(key);
-      // What is pinned by itself never changes.
+      // A relation with its own AT clause never changes.
       if (relation == null || !key.pin().equals(resolution.general())) {
         continue;
       }
       if (resolution.caseVariants(key.name()).size() > 1) {
-        // Each variant has an entry, or a lookup would fall back to that of the lower-case one.
+        // Give each case variant its own entry; otherwise a lookup would fall back to the lowercase
+        // variant's entry.
         columns.put(relation.name().toString(), relation.columns());
       } else if (needed.inOrder(node)) {
         columns.put(relation.name().folded().toString(), relation.columns());

@@ -9,14 +9,15 @@ import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.expressions.Expression;
 
 /**
- * What of a table has to be read.
+ * The scan plan of one table.
  *
- * @param files that may hold rows that the statement needs
- * @param predicate that rows have to meet to be needed
- * @param filesTotal data files of the snapshot
- * @param rowsTotal rows of the snapshot
- * @param bytesTotal bytes of all its files
- * @param deletes by location of the data files that have some: rows of them are deleted
+ * @param files the data files that may contain needed rows
+ * @param predicate satisfied by every needed row
+ * @param filesTotal number of data files in the snapshot
+ * @param rowsTotal number of rows in the snapshot
+ * @param bytesTotal total size of the snapshot's data files
+ * @param deletes the delete files that apply to each data file, by location; omits data files
+ *     without deletes
  */
 public record PlannedTable(
     List<DataFile> files,
@@ -26,12 +27,12 @@ public record PlannedTable(
     long bytesTotal,
     Map<String, List<DeleteFile>> deletes) {
 
-  /** Nothing. */
+  /** Returns a plan that reads no files. */
   public static PlannedTable empty(Expression predicate) {
     return new PlannedTable(List.of(), predicate, 0, 0, 0, Map.of());
   }
 
-  /** The same with some of the files alone. */
+  /** Returns a copy with only the matching files. */
   public PlannedTable only(Predicate<DataFile> some) {
     return new PlannedTable(
         files.stream().filter(some).toList(),
@@ -42,17 +43,20 @@ public record PlannedTable(
         deletes);
   }
 
-  /** What says which rows of a data file are deleted; empty: none is. */
+  /** Returns the delete files that apply to a data file; empty if there are none. */
   public List<DeleteFile> deletesOf(DataFile file) {
     return deletes.getOrDefault(file.location(), List.of());
   }
 
-  /** A name for the rows of a data file: another one when more of them are deleted. */
+  /**
+   * Returns a cache key for the live rows of a data file, which changes whenever its deletes
+   * change.
+   */
   public String rowsOf(DataFile file) {
     return rowsOf(file, deletesOf(file));
   }
 
-  /** The same for any data file. */
+  /** Returns the cache key for the live rows of any data file with the given deletes. */
   public static String rowsOf(DataFile file, List<DeleteFile> deletes) {
     return deletes.stream()
         .map(delete -> "\n" + delete.location() + "#" + delete.contentOffset())

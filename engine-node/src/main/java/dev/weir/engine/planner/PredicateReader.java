@@ -12,13 +12,13 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a condition says of the columns of one table. Whatever it says beyond that becomes {@code
- * true}, so that the answer is never stricter than the condition. Pure.
+ * Converts a SQL condition to an Iceberg predicate on one table's columns. Unsupported parts become
+ * {@code true}, so the predicate is never stricter than the condition.
  */
 final class PredicateReader {
   private static final Expression ANY = Expressions.alwaysTrue();
 
-  /** Longer lists prune little and cost much. */
+  /** Longer IN lists are expensive to evaluate and rarely prune anything. */
   private static final int IN_MAX = 1_000;
 
   private final ColumnScope scope;
@@ -90,10 +90,13 @@ final class PredicateReader {
     return column == null || constant == null ? ANY : compared(column, operation, constant);
   }
 
-  /** The comparison as Iceberg's expression, or {@code true} when it would not prune rightly. */
+  /**
+   * Returns the comparison as an Iceberg expression, or {@code true} if pruning by it would be
+   * incorrect.
+   */
   static Expression compared(NestedField column, Operation operation, Constant constant) {
     Object value = constant.as(column.type());
-    // NaN is above everything to the engine, and not in the bounds at all.
+    // DuckDB treats NaN as greater than all values, but column bounds exclude NaN.
     boolean unsound =
         column.type().typeId() == Type.TypeID.DOUBLE
             && (operation == Operation.GT || operation == Operation.GT_EQ);
@@ -112,7 +115,7 @@ final class PredicateReader {
     return in(column, constants);
   }
 
-  /** {@code column IN constants}; one that is not known makes it {@code true}. */
+  /** Returns {@code column IN constants}, or {@code true} if any constant cannot be converted. */
   static Expression in(NestedField column, List<@Nullable Constant> constants) {
     List<Object> values = new ArrayList<>();
     for (Constant constant : constants) {
@@ -135,7 +138,7 @@ final class PredicateReader {
     return isNull ? Expressions.isNull(column.name()) : Expressions.notNull(column.name());
   }
 
-  /** {@code LIKE 'prefix%'}. */
+  /** Converts {@code LIKE 'prefix%'}; any other function becomes {@code true}. */
   private Expression function(JsonNode call) {
     if (!SyntaxTree.text(call, "function_name").equals("~~")) {
       return ANY;

@@ -18,9 +18,8 @@ import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * Which deletes belong to which data files, in snapshots of tables whose rows are deleted without
- * their data files being rewritten (merge on read). What a snapshot has never changes, so it is
- * kept once it was read. Thread-safe.
+ * Maps data files to their delete files in snapshots of merge-on-read tables. Snapshots are
+ * immutable, so each mapping is cached. Thread-safe.
  */
 final class SnapshotDeletes {
   private record Key(String table, long snapshot) {}
@@ -29,7 +28,9 @@ final class SnapshotDeletes {
   private final SharedLoads<Key, Map<String, List<DeleteFile>>> known;
 
   /**
-   * @param filesMax data files with deletes that are kept
+   * Creates the cache.
+   *
+   * @param filesMax maximum number of data files whose deletes are cached
    */
   SnapshotDeletes(FileIO io, int filesMax) {
     this.io = io;
@@ -41,7 +42,7 @@ final class SnapshotDeletes {
                 .build());
   }
 
-  /** The deletes of each data file that has some, by its location. */
+  /** Returns the delete files of each data file that has any, by data file location. */
   Map<String, List<DeleteFile>> of(ResolvedTable table, Snapshot snapshot) {
     boolean none =
         snapshot.deleteManifests(io).stream()

@@ -21,8 +21,8 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which columns of each table a statement may look at, by itself, through views, row filters, masks
- * and the filters of the request; never too few. Pure.
+ * Finds the columns that a statement may read from each table, directly or through views, row
+ * filters, masks and request filters. Errs on the side of too many.
  */
 public final class StatementColumns {
   private final Resolution resolution;
@@ -36,9 +36,12 @@ public final class StatementColumns {
   }
 
   /**
-   * @param filters of the request, by relation
-   * @param policyParser the syntax tree of {@code SELECT (expression)}, null for one that is broken
-   * @return ids of columns of each table; those inside of a column are not among them
+   * Returns the needed columns of each table.
+   *
+   * @param filters the request's filters, by relation
+   * @param policyParser returns the syntax tree of {@code SELECT (expression)}, or null for an
+   *     invalid expression
+   * @return field IDs of the top-level columns, by relation
    */
   public static Map<RelationKey, Set<Integer>> of(
       ParsedStatement statement,
@@ -53,9 +56,9 @@ public final class StatementColumns {
   }
 
   /**
-   * Their names, without those that only row filters and masks look at.
+   * Returns the names of the needed columns, excluding those that only row filters and masks read.
    *
-   * @return by the name of the table, {@code namespace.table}
+   * @return column names by table name, {@code namespace.table}
    */
   public static Map<String, List<String>> names(
       ParsedStatement statement, String defaultNamespace, Resolution resolution) {
@@ -70,7 +73,7 @@ public final class StatementColumns {
                     .filter(field -> ids.contains(field.fieldId()))
                     .map(NestedField::name)
                     .toList();
-            // It may be read as of several times.
+            // A table may be read at several snapshots.
             names.merge(
                 table.name().toString(),
                 named,

@@ -13,19 +13,19 @@ import org.apache.iceberg.expressions.Expression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a statement has to read.
+ * The scan plan of a statement.
  *
- * @param resolution its relations
- * @param tables what to read of each table
- * @param hot tables that are read from somewhere else than their data files
+ * @param resolution the statement's relations
+ * @param tables the scan plan of each table
+ * @param hot the tables that are read from the hot tier or from fetched rows instead of data files
  */
 public record StatementPlan(
     Resolution resolution, Map<RelationKey, PlannedTable> tables, Map<RelationKey, HotScan> hot) {
 
   /**
-   * The data files that are read; one that two states of a table share is there twice.
+   * Returns the data file reads. A file shared by two snapshots of a table appears twice.
    *
-   * @param columns that the statement may look at, by table; null: all
+   * @param columns the columns that the statement may read, by table; null for all columns
    */
   public List<FileRead> reads(@Nullable Map<RelationKey, Set<Integer>> columns) {
     List<FileRead> reads = new ArrayList<>();
@@ -35,7 +35,8 @@ public record StatementPlan(
             Set<Integer> read = columns == null ? null : columns.getOrDefault(key, Set.of());
             NeededRows rows = columns == null ? null : rows(key, table);
             for (DataFile file : table.files()) {
-              // Deleted rows are known by their numbers in the whole file.
+              // Deleted rows are identified by their position in the whole file, so no row group
+              // may be skipped.
               boolean whole = rows == null || !table.deletesOf(file).isEmpty();
               reads.add(new FileRead(file, read, whole ? null : rows));
             }
@@ -51,7 +52,7 @@ public record StatementPlan(
         : null;
   }
 
-  /** Data files of all tables that are read. */
+  /** Returns the number of data files that are read, across all tables. */
   public int filesRead() {
     return tables.entrySet().stream()
         .filter(table -> !hot.containsKey(table.getKey()))
@@ -59,7 +60,7 @@ public record StatementPlan(
         .sum();
   }
 
-  /** Hands on each table whose data files are read. */
+  /** Runs an action for each table that is read from its data files. */
   public void forEachCold(BiConsumer<ResolvedTable, PlannedTable> action) {
     tables.forEach(
         (key, planned) -> {
@@ -70,12 +71,12 @@ public record StatementPlan(
         });
   }
 
-  /** Data files of all pinned snapshots. */
+  /** Returns the number of data files in all pinned snapshots. */
   public int filesTotal() {
     return tables.values().stream().mapToInt(PlannedTable::filesTotal).sum();
   }
 
-  /** Rows of all pinned snapshots. */
+  /** Returns the number of rows in all pinned snapshots. */
   public long rowsTotal() {
     return tables.values().stream().mapToLong(PlannedTable::rowsTotal).sum();
   }

@@ -27,9 +27,9 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the rows that a statement needs of each table, from its WHERE and ON, the views
- * on the way, row filters and the filters of the request. A table that is named more than once
- * needs the rows of each time. Pure.
+ * Derives a pruning predicate for each table of a statement from WHERE and ON clauses, including
+ * those in views, and from row filters and request filters. The predicates of multiple references
+ * to one table are combined with OR.
  */
 public final class TablePredicates {
   private final Resolution resolution;
@@ -47,9 +47,12 @@ public final class TablePredicates {
   }
 
   /**
-   * @param filters of the request, by relation
-   * @param policyParser the syntax tree of {@code SELECT (row filter)}, null for one that is broken
-   * @return a predicate for each table; {@code alwaysTrue} when nothing is known
+   * Derives the predicates.
+   *
+   * @param filters the request's filters, by relation
+   * @param policyParser returns the syntax tree of {@code SELECT (row filter)}, or null for an
+   *     invalid filter
+   * @return a predicate for each table; {@code alwaysTrue} if nothing can be pruned
    */
   public static Map<RelationKey, Expression> of(
       ParsedStatement statement,
@@ -114,7 +117,10 @@ public final class TablePredicates {
     }
   }
 
-  /** Columns of {@code table} by the names that mean them and nothing else in this FROM. */
+  /**
+   * Returns a scope that resolves only the names that unambiguously refer to a column of {@code
+   * table} in this FROM clause.
+   */
   private ColumnScope scope(
       FromClause from,
       JsonNode item,
@@ -140,7 +146,7 @@ public final class TablePredicates {
     };
   }
 
-  /** What a FROM item is called. */
+  /** Returns the alias of a FROM item, or else its table name. */
   private static String alias(JsonNode item) {
     String alias = SyntaxTree.text(item, "alias");
     return alias.isEmpty() ? SyntaxTree.text(item, "table_name") : alias;
@@ -149,13 +155,16 @@ public final class TablePredicates {
   private boolean hasColumn(
       JsonNode item, String column, ParsedStatement statement, String namespace, Pin pin) {
     TableReference reference = statement.tables().get(item);
-    // Of anything but a table the engine knows the columns: a name in both is an error there.
+    // Other FROM items can be ignored: if one has a column of the same name, DuckDB rejects the
+    // reference as ambiguous.
     return reference != null
         && resolution.find(reference, namespace, pin) instanceof ResolvedSource table
         && table.schema().caseInsensitiveFindField(column) != null;
   }
 
-  /** A column whose stored values the statement sees: not one behind a mask. */
+  /**
+   * Returns the column if the statement sees its stored values, or null if it is masked or absent.
+   */
   private static @Nullable NestedField visible(ResolvedSource table, String column) {
     boolean masked =
         table.policy().getColumnMasksMap().keySet().stream().anyMatch(column::equalsIgnoreCase);
@@ -168,7 +177,10 @@ public final class TablePredicates {
             .orElse(null);
   }
 
-  /** Databases outside find a UUID by its text; metadata of files is not pruned by it. */
+  /**
+   * Treats an external table's UUID column as a string, so that comparisons can be pushed down.
+   * Data files are not pruned by UUID.
+   */
   private static NestedField comparable(ResolvedSource table, NestedField field) {
     return table instanceof ResolvedOutsideTable && field.type().typeId() == Type.TypeID.UUID
         ? NestedField.optional(field.fieldId(), field.name(), Types.StringType.get())
@@ -197,7 +209,7 @@ public final class TablePredicates {
     if (table.policy().getRowFiltersCount() == 0) {
       return Expressions.alwaysTrue();
     }
-    // A row filter reads what is stored, masks or not.
+    // A row filter reads the stored values, even of masked columns.
     ColumnScope scope =
         names ->
             names.size() != 1

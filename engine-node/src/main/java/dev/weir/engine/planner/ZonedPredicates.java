@@ -19,11 +19,11 @@ import org.apache.iceberg.types.Types.TimestampType;
 
 /**
  * Adapts pruning predicates to a session time zone. {@link TablePredicates} reads timestamp
- * constants as UTC, while the SQL engine reads them in the session's zone, so unchanged bounds
- * would skip files that have matching rows.
+ * constants as UTC, while DuckDB reads them in the session's zone, so unchanged bounds would skip
+ * files that have matching rows.
  */
 public final class ZonedPredicates {
-  /** More than any zone differs from UTC. */
+  /** Larger than any time zone's offset from UTC. */
   private static final Duration MARGIN = Duration.ofDays(1);
 
   private ZonedPredicates() {}
@@ -70,7 +70,10 @@ public final class ZonedPredicates {
     return Expressions.lessThanOrEqual(predicate.ref().name(), shift(predicate, type, MARGIN));
   }
 
-  /** The predicate's ISO 8601 constant, in the form that {@link Constant} gives it. */
+  /**
+   * Returns the predicate's timestamp shifted by {@code amount}, in the ISO 8601 form that {@link
+   * Constant} produces.
+   */
   private static String shift(UnboundPredicate<?> predicate, TimestampType type, Duration amount) {
     String text = predicate.literal().value().toString();
     return type.shouldAdjustToUTC()

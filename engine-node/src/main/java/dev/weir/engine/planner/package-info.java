@@ -1,4 +1,4 @@
-/** Which data files and row groups a statement has to read. */
+/** Scan planning: the data files, row groups and columns that a statement must read. */
 @NullMarked
 package dev.weir.engine.planner;
 

@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query's identity, request and deadline. The gateway makes it once; every part that works on the
- * query gets it. Immutable.
+ * A query's identity, request and deadline. The gateway creates it once and passes it to every
+ * component that works on the query. Immutable.
  *
- * @param queryId unique, sortable by time
+ * @param queryId unique and sortable by time
  * @param request the statement, its caller and its options
  * @param submitted when the gateway received the query
- * @param deadline when the query is stopped if it still runs
- * @param neighbour another compute node, whose cache may hold files of the query; null on the
- *     gateway, and when there is no such node
+ * @param deadline when the query is stopped if it is still running
+ * @param neighbour a peer compute node whose cache may hold the query's files; null on the gateway
+ *     or if there is no peer
  */
 public record QueryContext(
     String queryId,
@@ -26,28 +26,28 @@ public record QueryContext(
     Instant deadline,
     @Nullable Neighbour neighbour) {
 
-  /** On the gateway, before compute nodes are chosen. */
+  /** Creates a context on the gateway, before a compute node is chosen. */
   public QueryContext(String queryId, QueryRequest request, Instant submitted, Instant deadline) {
     this(queryId, request, submitted, deadline, null);
   }
 
-  /** The same with other values for the parameters of its statement. */
+  /** Returns a copy with different parameter values. */
   public QueryContext withParameters(List<@Nullable Object> values) {
     return new QueryContext(
         queryId, request.withParameters(values), submitted, deadline, neighbour);
   }
 
-  /** Who sent the query. */
+  /** Returns the caller that submitted the query. */
   public Caller caller() {
     return request.caller();
   }
 
-  /** The dashboard, notebook, report or client that the query comes from. */
+  /** Returns the dashboard, notebook, report or client that the query comes from. */
   public Origin origin() {
     return request.origin();
   }
 
-  /** The namespace of tables that are named without one; never null. */
+  /** Returns the namespace of unqualified table names; never null. */
   public String defaultNamespace() {
     return request.defaultNamespace() == null ? "default" : request.defaultNamespace();
   }

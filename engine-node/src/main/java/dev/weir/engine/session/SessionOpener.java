@@ -8,43 +8,43 @@ import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /**
- * Finds the tables that a statement reads, checks the caller's rights, fixes each table's snapshot,
- * and opens a session that sees them. Thread-safe.
+ * Opens SQL sessions: resolves the tables that a statement reads, checks the caller's privileges
+ * and pins each table's snapshot. Thread-safe.
  */
 public interface SessionOpener {
 
   /**
    * Opens a session for one query.
    *
-   * @param context its caller needs SELECT on every table and view that is read
-   * @param selectSql one query (SELECT, VALUES, FROM, WITH); anything else is refused, and so are
-   *     functions that read files, the network or settings
+   * @param context identifies the caller, who needs SELECT on every table and view that is read
+   * @param selectSql a single query (SELECT, VALUES, FROM, WITH); other statements are rejected, as
+   *     are functions that access files, the network or settings
    * @throws dev.weir.contracts.error.WeirException TABLE_NOT_FOUND, COLUMN_NOT_FOUND, SYNTAX_ERROR,
-   *     FUNCTION_NOT_ALLOWED, PERMISSION_DENIED, CYCLIC_VIEW and so on
+   *     FUNCTION_NOT_ALLOWED, PERMISSION_DENIED, CYCLIC_VIEW and others
    */
   SqlSession open(QueryContext context, String selectSql);
 
   /**
-   * As {@link #open}, over tables with their columns and no rows: enough to see what the query
-   * means, and no data file is read.
+   * Like {@link #open}, but the tables have no rows. This suffices to bind and describe the query,
+   * and reads no data files.
    */
   SqlSession openEmpty(QueryContext context, String selectSql);
 
   /**
-   * Finds the rows of a data file that are deleted without the file having been rewritten.
+   * Finds the rows of a data file that delete files have removed.
    *
-   * @param deletes what says so; at least one
-   * @return path of a Parquet file on this machine with their numbers, which stays for hours
+   * @param deletes the delete files that apply to the data file; not empty
+   * @return the path of a local Parquet file with the row numbers, which remains valid for hours
    * @throws dev.weir.contracts.error.WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE,
    *     DISK_FULL, UNAVAILABLE
    */
   String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
 
   /**
-   * The condition that a row meets when the policy lets the caller see it: SQL over the table's
-   * columns, empty when every row is visible.
+   * Returns the SQL predicate over the table's columns that selects the rows visible under the
+   * policy; empty if all rows are visible.
    *
-   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED when a filter cannot be used
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a row filter is invalid
    */
   String rowFilter(TableIdentifier table, Policy policy);
 }

@@ -10,54 +10,54 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
 
 /**
- * A connection to the SQL engine for one statement of one caller. It sees only the tables and views
- * that the statement names, each at a fixed snapshot and with the caller's row filters and masks.
- * The statement cannot reach files, the network or settings; Weir's own code may read and write the
- * staging folder through the connection. Only {@link #cancel} is thread-safe.
+ * A DuckDB connection for one statement of one caller. It sees only the tables and views that the
+ * statement references, each at a pinned snapshot and with the caller's row filters and masks
+ * applied. The statement cannot access files, the network or settings; Weir's own code may read and
+ * write the staging directory through the connection. Only {@link #cancel} is thread-safe.
  */
 public interface SqlSession extends AutoCloseable {
 
-  /** The connection. Do not close it: the engine uses it again after this session. */
+  /** Returns the connection. Do not close it: it is reused after this session. */
   DuckDBConnection connection();
 
   /**
-   * The statement to run on the connection: the text that the session was opened with, where AT
-   * clauses and catalog names are replaced by what the connection understands. For a PIVOT without
-   * a list of values the first call reads them.
+   * Returns the statement to run on the connection: the original text with AT clauses and catalog
+   * names rewritten for this session. For a PIVOT without a value list, the first call queries the
+   * values.
    */
   String sql();
 
-  /** The tables that the statement reads, each with its snapshot. */
+  /** Returns the tables that the statement reads, each with its snapshot. */
   List<PinnedTable> tables();
 
-  /** Whether the statement reads this table or view, directly or through another view. */
+  /** Returns whether the statement reads the table or view, directly or through another view. */
   boolean reads(TableIdentifier relation);
 
-  /** From which tables and columns the statement takes its answer. */
+  /** Returns the tables and columns from which the statement's result is derived. */
   QuerySources sources();
 
   /**
-   * Names of the columns that the statement takes in their order, as with {@code *}, by the full
-   * name of their table or view in lower case.
+   * Returns the names of the columns that the statement uses by position, as with {@code *}, keyed
+   * by the lowercase qualified name of their table or view.
    */
   Map<String, List<String>> orderedColumns();
 
-  /** Whether the rows of its tables decide which columns it has: PIVOT without a list of values. */
+  /** Returns whether the result columns depend on the data, as in a PIVOT without a value list. */
   boolean hasColumnsOfRows();
 
   /** Warnings about values of external tables that were rounded or converted when fetched. */
   List<String> warnings();
 
-  /** A failure of the connection as an error with a code and its place in the caller's text. */
+  /** Translates a DuckDB error to an error with a code and a position in the caller's text. */
   WeirException failure(SQLException e);
 
   /**
-   * Stops the statement that runs now; any thread may call it. A statement that starts afterwards
-   * is not stopped, so to be sure, repeat the call until the session is closed.
+   * Cancels the running statement; may be called from any thread. A statement that starts
+   * afterwards is not affected, so repeat the call until the session is closed.
    */
   void cancel();
 
-  /** Ends the session; its connection is free for another one. */
+  /** Ends the session and returns its connection to the pool. */
   @Override
   void close();
 }

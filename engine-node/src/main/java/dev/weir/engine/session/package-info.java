@@ -1,4 +1,4 @@
-/** A query as every package of the engine knows it: its context and its SQL session. */
+/** Types shared by all engine packages: a query's context and its SQL session. */
 @NullMarked
 package dev.weir.engine.session;
 

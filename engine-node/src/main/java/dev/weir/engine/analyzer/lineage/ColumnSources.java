@@ -17,15 +17,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From which columns of its tables and views each column of a query takes its values. Read from the
- * engine's own syntax tree with the columns that its names were resolved to; what is not understood
- * for certain is not guessed. Pure.
+ * Computes column lineage: the table and view columns from which each result column of a query is
+ * derived. Works on DuckDB's syntax tree and the resolved relations. Reports lineage as unknown
+ * rather than guessing. Stateless between calls.
  */
 final class ColumnSources {
-  /** Queries in queries and tables of a join; a query with more is not looked into. */
+  /** Maximum nesting depth of subqueries and joins. Deeper queries get no column lineage. */
   private static final int DEPTH_MAX = 200;
 
-  /** Functions in FROM that give one column, by what it is called. */
+  /** Table functions that return a single column, mapped to that column's name. */
   private static final Map<String, String> ONE_COLUMN =
       Map.of(
           "generate_series", "generate_series",
@@ -46,8 +46,11 @@ final class ColumnSources {
   }
 
   /**
-   * @param relations what the tables of the statement are
-   * @return for each column of the answer, in order; null when it is not certain
+   * Returns the source columns of a query.
+   *
+   * @param relations resolves the statement's table references
+   * @return the sources of each result column, in order; null if lineage cannot be determined with
+   *     certainty
    */
   static @Nullable List<Set<SourceColumn>> of(
       ParsedStatement statement, Function<TableReference, @Nullable ResolvedRelation> relations) {
@@ -96,7 +99,7 @@ final class ColumnSources {
       throw new UncertainException();
     }
     if (!type.startsWith("UNION")) {
-      // Of EXCEPT and INTERSECT the others only say which rows stay.
+      // In EXCEPT and INTERSECT, the other operands only filter rows and contribute no values.
       return parts.getFirst();
     }
     List<Column> all = new ArrayList<>(parts.getFirst());
@@ -184,7 +187,7 @@ final class ColumnSources {
       }
     }
     if (columns.isEmpty()) {
-      // The fields of a struct.
+      // The star expands the fields of a struct, which are unknown here.
       throw new UncertainException();
     }
     return columns;
@@ -210,7 +213,7 @@ final class ColumnSources {
   }
 
   /**
-   * The columns under the name of what they are in now, the first of them with names of its own.
+   * Requalifies columns with a new relation name and renames the leading columns to {@code names}.
    */
   private static List<Column> named(List<Column> columns, String relation, List<String> names) {
     List<Column> named = new ArrayList<>();
@@ -228,7 +231,7 @@ final class ColumnSources {
     if (reference == null) {
       List<Column> common = around.common().get(path.getLast().toLowerCase(Locale.ROOT));
       if (common == null) {
-        // A common table expression that reads itself.
+        // A recursive common table expression.
         throw new UncertainException();
       }
       return named(common, called, names);
@@ -293,7 +296,9 @@ final class ColumnSources {
     return left;
   }
 
-  /** Two columns that a join shows as one, in the place of the left one. */
+  /**
+   * Merges the two columns of a USING or NATURAL join into one, at the position of the left column.
+   */
   private static void merge(String name, String type, List<Column> left, List<Column> right) {
     int inLeft = placeOf(name, left);
     int inRight = placeOf(name, right);

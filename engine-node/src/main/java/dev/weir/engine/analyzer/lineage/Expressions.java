@@ -17,27 +17,31 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Which columns the value of an expression is made of. Without recursion, because they are deep.
+ * Finds the source columns of an expression. Iterative, because expression trees can be very deep.
  */
 final class Expressions {
   private final BiFunction<JsonNode, Scope, List<Column>> queries;
 
   /**
-   * @param queries the columns of a query inside of an expression
+   * Creates the analyzer.
+   *
+   * @param queries computes the columns of a subquery within an expression
    */
   Expressions(BiFunction<JsonNode, Scope, List<Column>> queries) {
     this.queries = queries;
   }
 
   /**
-   * A node, and the names around it that are parameters of lambda functions.
+   * A node to visit, with the lambda parameters that are in scope.
    *
-   * @param parameters in lower case
+   * @param parameters lowercase parameter names
    */
   private record Visit(JsonNode node, Set<String> parameters) {}
 
   /**
-   * @throws UncertainException when it is not known of which
+   * Returns the lineage of an expression.
+   *
+   * @throws UncertainException if the source columns cannot be determined
    */
   Value read(JsonNode expression, Scope scope) {
     if (SyntaxTree.text(expression, "type").equals("COLUMN_REF")) {
@@ -78,7 +82,7 @@ final class Expressions {
     return new Value(columns, fields(expression, scope));
   }
 
-  /** The body of a lambda function with what it calls its parameters. */
+  /** Returns the body of a lambda function with its parameters added to the scope. */
   private static Visit body(JsonNode lambda, Set<String> outer, Scope scope) {
     Set<String> parameters = new HashSet<>();
     Deque<JsonNode> open = new ArrayDeque<>(List.of(lambda.path("lhs")));
@@ -90,7 +94,7 @@ final class Expressions {
     if (SyntaxTree.text(lambda, "syntax_type").equals("SINGLE_ARROW")
         && scope.columns().stream()
             .anyMatch(column -> parameters.stream().anyMatch(column::isCalled))) {
-      // x -> … may also ask the JSON in the column x.
+      // Ambiguous: x -> … may also be the JSON operator applied to the column x.
       throw new UncertainException();
     }
     parameters.addAll(outer);

@@ -19,17 +19,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a query takes its answer from. Immutable.
+ * The lineage of a query's result. Immutable.
  *
- * @param relations tables and views that it names, as the catalog spells them
- * @param columns for each column of its answer those that its values come from; null when the text
- *     does not tell it for certain
- * @param views what the views behind it are made of
+ * @param relations the tables and views that the query references, spelled as in the catalog
+ * @param columns the source columns of each result column; null if they cannot be determined with
+ *     certainty
+ * @param views the lineage of the views that the query reads
  */
 public record QuerySources(
     List<String> relations, @Nullable List<Set<SourceColumn>> columns, List<Derivation> views) {
 
-  /** What a statement reads that was resolved. */
+  /** Computes the lineage of a resolved statement. */
   public static QuerySources of(
       ParsedStatement statement, String defaultNamespace, Resolution resolution) {
     return of(
@@ -40,7 +40,7 @@ public record QuerySources(
         resolution.views().stream().map(view -> ofView(view, resolution)).toList());
   }
 
-  /** Tables and views that a statement reads, also behind views. */
+  /** Returns the tables and views that a statement reads, directly or through views. */
   static List<String> names(Resolution resolution) {
     return names(resolution.relations().values().stream());
   }
@@ -54,7 +54,7 @@ public record QuerySources(
         .toList();
   }
 
-  /** What the query of a view reads, for the catalog as a statement has found it. */
+  /** Computes the lineage of a view, as resolved for a statement. */
   static Derivation ofView(ResolvedView view, Resolution resolution) {
     return of(
             view.definition().statement(),
@@ -83,12 +83,13 @@ public record QuerySources(
   }
 
   /**
-   * What becomes of a table into which the answer is written.
+   * Returns the lineage of a table or view into which the result is written.
    *
-   * @param target its full name
-   * @param replaced whether it had no rows before, or loses them; one that is read for its own new
-   *     rows is still made of what it was made of
-   * @param targetColumns for each column of the answer the one that gets its values; null: none
+   * @param target the target's qualified name
+   * @param replaced whether the target is new or its rows are replaced; a target that is also a
+   *     source retains its earlier lineage
+   * @param targetColumns the target column of each result column, or null for a result column that
+   *     is not stored
    */
   public Derivation derive(
       String target, boolean replaced, List<? extends @Nullable String> targetColumns) {

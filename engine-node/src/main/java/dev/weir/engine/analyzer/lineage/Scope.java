@@ -11,12 +11,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What names mean at one place of a query.
+ * The names that are visible at one point of a query.
  *
- * @param columns of FROM
- * @param aliases of what was selected before, by name in lower case; grows
- * @param common columns of common table expressions, by name in lower case
- * @param outer around this one; null for the whole statement
+ * @param columns the columns of the FROM clause
+ * @param aliases earlier select list aliases, by lowercase name; extended while the select list is
+ *     read
+ * @param common the columns of common table expressions, by lowercase name
+ * @param outer the enclosing scope; null at the top level
  */
 record Scope(
     List<Column> columns,
@@ -25,24 +26,27 @@ record Scope(
     @Nullable Scope outer) {
   static final Scope NOTHING = new Scope(List.of(), Map.of(), Map.of(), null);
 
-  /** Names without parentheses that the engine takes for functions when no column is called so. */
+  /**
+   * Names that DuckDB treats as function calls without parentheses unless a column has the same
+   * name.
+   */
   private static final Set<String> FUNCTIONS =
       Set.of("current_date", "current_time", "current_timestamp", "localtime", "localtimestamp");
 
-  /** Behind a FROM. */
+  /** Returns the nested scope of a FROM clause with the given columns. */
   Scope with(List<Column> from) {
     return new Scope(from, new HashMap<>(), common, this);
   }
 
-  /** Behind a WITH. */
+  /** Returns this scope with the given common table expressions. */
   Scope withCommon(Map<String, List<Column>> known) {
     return new Scope(columns, aliases, known, outer);
   }
 
   /**
-   * What {@code column}, {@code table.column}, {@code column.field} and so on mean.
+   * Resolves a reference such as {@code column}, {@code table.column} or {@code column.field}.
    *
-   * @throws UncertainException when that is not known
+   * @throws UncertainException if the reference is unknown or ambiguous
    */
   Value find(List<String> path) {
     for (Scope scope = this; scope != null; scope = scope.outer) {
@@ -65,7 +69,7 @@ record Scope(
       column = column == null ? aliases.get(first.toLowerCase(Locale.ROOT)) : column;
       found = column == null ? null : column.field(path.subList(1, path.size()));
     }
-    // With the namespace, and with the catalog, in front of the table.
+    // The table may be qualified by a namespace and a catalog.
     for (int table = 1; found == null && table < path.size() - 1; table++) {
       found = findIn(path.get(table), path.subList(table + 1, path.size()));
     }
@@ -85,7 +89,7 @@ record Scope(
     return found.isEmpty() ? null : found.getFirst().value();
   }
 
-  /** A table's name alone is its whole row. */
+  /** Resolves a bare table name, which denotes the whole row. */
   private @Nullable Value row(String relation) {
     List<Column> all = columns.stream().filter(column -> column.isOf(relation)).toList();
     Set<SourceColumn> sources = new LinkedHashSet<>();

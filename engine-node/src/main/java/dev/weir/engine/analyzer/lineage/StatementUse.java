@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one statement is found to do with tables while it runs. Thread-safe. */
+/** Collects the tables that one statement reads and writes while it runs. Thread-safe. */
 public final class StatementUse {
   private @Nullable Resolution read;
   private List<Derivation> made = List.of();
@@ -14,32 +14,39 @@ public final class StatementUse {
 
   private @Nullable String auditObject;
 
-  /** Sets the object that the audit log shows for the statement; null: it is not audited. */
+  /**
+   * Sets the object that the audit log shows for the statement; null if the statement is not
+   * audited.
+   */
   public synchronized void auditAs(@Nullable String object) {
     auditObject = object;
   }
 
-  /** As set by {@link #auditAs}. */
+  /** Returns the object set by {@link #auditAs}. */
   public synchronized @Nullable String auditObject() {
     return auditObject;
   }
 
-  /** It is a query that reads all of this. */
+  /** Records the relations that a query reads. */
   public synchronized void reads(Resolution resolution) {
     read = resolution;
   }
 
   /**
-   * It writes a table or makes a view. One that begins again says so again.
+   * Records that the statement writes a table or creates a view. A retry overwrites the earlier
+   * record.
    *
-   * @param behind what the views are made of that it reads
+   * @param behind the lineage of the views that the statement reads
    */
   public synchronized void makes(Derivation derivation, List<Derivation> behind) {
     made = List.of(derivation);
     views = behind;
   }
 
-  /** What it reads as a query; null for another statement. Asked once: it is large. */
+  /**
+   * Returns the query's resolution, or null for other statements. Clears the reference, because a
+   * resolution is large.
+   */
   synchronized @Nullable Resolution takeRead() {
     Resolution taken = read;
     read = null;

@@ -1,6 +1,6 @@
 package dev.weir.engine.analyzer.lineage;
 
-/** The text of a query does not tell for certain where its values come from. */
+/** Signals that column lineage cannot be determined with certainty from a query's text. */
 final class UncertainException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

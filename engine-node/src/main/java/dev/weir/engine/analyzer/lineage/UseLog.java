@@ -20,11 +20,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The last uses of tables by the statements of this process, until somebody has added them up. It
- * never keeps a statement waiting: what nobody asks for in time is forgotten. Thread-safe.
+ * A bounded buffer of recent table usage by this process's statements, polled for aggregation. It
+ * never blocks a statement: entries that are not polled in time are dropped. Thread-safe.
  */
 public final class UseLog {
-  /** Uses that are remembered. */
+  /** Maximum number of buffered entries. */
   static final int USES_MAX = 10_000;
 
   private static final long VIEWS_MAX = 10_000;
@@ -33,11 +33,13 @@ public final class UseLog {
   private final Deque<TableUse> uses = new ArrayDeque<>();
   private long last;
 
-  /** Views by the place of their definitions, which never change there. */
+  /**
+   * Views whose lineage has been logged, keyed by the location of their immutable metadata file.
+   */
   private final Cache<String, Boolean> knownViews =
       Caffeine.newBuilder().maximumSize(VIEWS_MAX).build();
 
-  /** Keeps what a statement did that has ended well. */
+  /** Records the table usage of a successful statement. */
   public void add(Caller caller, QueryStatus status, StatementUse use) {
     Resolution read = use.takeRead();
     List<Derivation> made = use.made();
@@ -72,7 +74,10 @@ public final class UseLog {
     }
   }
 
-  /** Of the views behind a query those that this log has not told of: they may be older. */
+  /**
+   * Returns the lineage of the query's views that this log has not reported yet. Such views may
+   * predate the log.
+   */
   private List<Derivation> newViews(Resolution read) {
     return read.views().stream()
         .filter(
@@ -83,9 +88,9 @@ public final class UseLog {
   }
 
   /**
-   * What has come since.
+   * Returns the entries recorded after those that the caller already has.
    *
-   * @param known by id of a log, the number of the last use that is known
+   * @param known the last entry number that the caller has seen, by log ID
    */
   public synchronized TableUseLog after(Map<String, Long> known) {
     long number = known.getOrDefault(id, 0L);

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A value of a query by the columns that it is made of. Immutable.
+ * The lineage of a value in a query. Immutable.
  *
- * @param columns of tables and views; empty for a constant
- * @param fields of a struct that the query itself has put together, by name in lower case
+ * @param columns the source columns of tables and views; empty for a constant
+ * @param fields the lineage of each field of a struct built by the query, by lowercase name
  */
 record Value(Set<SourceColumn> columns, Map<String, Value> fields) {
   static final Value NOTHING = new Value(Set.of(), Map.of());
@@ -24,7 +24,7 @@ record Value(Set<SourceColumn> columns, Map<String, Value> fields) {
     return new Value(columns, Map.of());
   }
 
-  /** One that is made of both. */
+  /** Returns the union of this lineage and another. */
   Value and(Value other) {
     Set<SourceColumn> all = new LinkedHashSet<>(columns);
     all.addAll(other.columns);
@@ -32,10 +32,10 @@ record Value(Set<SourceColumn> columns, Map<String, Value> fields) {
   }
 
   /**
-   * What is inside of it.
+   * Returns the lineage of a nested field.
    *
-   * @throws UncertainException when it is made of several columns, and which is in the field is not
-   *     known
+   * @throws UncertainException if the value has several source columns and the field's source is
+   *     unknown
    */
   Value field(List<String> path) {
     Value value = this;

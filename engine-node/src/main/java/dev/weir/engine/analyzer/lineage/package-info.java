@@ -1,4 +1,4 @@
-/** From which tables and columns a statement takes what it writes, and who read what. */
+/** Table and column lineage of writes, and the log of which users read which tables. */
 @NullMarked
 package dev.weir.engine.analyzer.lineage;
 

@@ -13,20 +13,22 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * Holds tables of other engines against a rule of SQL: names that differ only in case are one name.
- * Pure.
+ * Checks that tables written by other engines have no column names that differ only in case, which
+ * SQL treats as the same name. Stateless.
  */
 public final class DistinctColumns {
   private DistinctColumns() {}
 
   /**
-   * @param table its name
-   * @throws WeirException STATEMENT_NOT_SUPPORTED when two columns, or two fields of one, have the
-   *     same name for SQL
+   * Checks the schema of a table.
+   *
+   * @param table the table's name, for the error message
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if two columns, or two fields of a column, differ
+   *     only in case
    */
   public static void require(String table, Schema schema) {
     try {
-      // The schema keeps what it finds out, so that this costs something once only.
+      // The schema caches its case-insensitive index, so only the first check is expensive.
       var unused = schema.caseInsensitiveFindField("x");
     } catch (IllegalArgumentException clash) {
       Map<String, String> seen = new HashMap<>();
@@ -40,21 +42,26 @@ public final class DistinctColumns {
                   + before
                   + " and "
                   + field.name()
-                  + ", which SQL does not tell apart",
-              "Rename one: ALTER TABLE … RENAME COLUMN " + SqlText.name(field.name()) + " TO ….",
+                  + ", whose names differ only in case",
+              "Rename one of the columns: ALTER TABLE … RENAME COLUMN "
+                  + SqlText.name(field.name())
+                  + " TO ….",
               clash);
         }
       }
       throw refusal(
-          "table " + table + " has fields that SQL does not tell apart: " + clash.getMessage(),
-          "Rename one with the engine that made the table.",
+          "table "
+              + table
+              + " has nested fields whose names differ only in case: "
+              + clash.getMessage(),
+          "Rename one of the fields with the engine that created the table.",
           clash);
     }
   }
 
   /**
-   * A column that was renamed because its name differs from another only in case must not escape a
-   * mask on its name in the database.
+   * Verifies that a column that was renamed to resolve a case conflict does not escape a mask on
+   * its original name in the external database.
    *
    * @throws WeirException PERMISSION_DENIED
    */

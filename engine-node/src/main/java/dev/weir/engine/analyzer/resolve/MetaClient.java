@@ -14,7 +14,10 @@ import io.grpc.StatusRuntimeException;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** Asks meta what names mean. How long a call may take, its stub says. Thread-safe. */
+/**
+ * Resolves table and view names through the meta service. The stub determines the call timeout.
+ * Thread-safe.
+ */
 public final class MetaClient implements RelationSource {
   private final MetaServiceBlockingStub stub;
 
@@ -64,9 +67,9 @@ public final class MetaClient implements RelationSource {
     return new WeirException(
         away ? ErrorCode.UNAVAILABLE : ErrorCode.INTERNAL,
         away
-            ? "the catalog does not answer"
-            : "the catalog failed: " + e.getStatus().getDescription(),
-        away ? "Try again in a moment." : null,
+            ? "the catalog service is not responding"
+            : "the catalog service failed: " + e.getStatus().getDescription(),
+        away ? "Try again in a few seconds." : null,
         e);
   }
 }

@@ -11,20 +11,23 @@ import org.apache.iceberg.view.ViewMetadata;
 import org.apache.iceberg.view.ViewMetadataParser;
 
 /**
- * Iceberg metadata files by their location. A location's content never changes, so an entry is
- * never stale; the bound is on their size. Thread-safe.
+ * A size-bounded cache of Iceberg metadata files, keyed by location. Metadata files are immutable,
+ * so entries are never stale. Thread-safe.
  */
 public final class MetadataCache {
   private record Entry(Object metadata, int bytes) {}
 
-  /** Of the shapes that are kept, all together: some 30 MB. */
+  /** Limit on the total number of columns in cached shapes; about 30 MB. */
   private static final long SHAPE_COLUMNS_MAX = 200_000;
 
   private final FileIO io;
   private final Cache<String, Entry> entries;
   private final SharedLoads<String, Entry> loads;
 
-  /** Small and kept apart, so that a list of all columns needs each file only once. */
+  /**
+   * Shapes are small and cached separately, so that listing all columns reads each metadata file
+   * only once.
+   */
   private final SharedLoads<String, RelationShape> shapes =
       new SharedLoads<>(
           Caffeine.newBuilder()
@@ -42,19 +45,19 @@ public final class MetadataCache {
     this.loads = new SharedLoads<>(entries);
   }
 
-  /** The table metadata at that location. */
+  /** Returns the table metadata at a location. */
   public TableMetadata table(String location) {
     return (TableMetadata)
         loads.load(location, key -> load(key, TableMetadataParser::read)).metadata();
   }
 
-  /** The view metadata at that location. */
+  /** Returns the view metadata at a location. */
   public ViewMetadata view(String location) {
     return (ViewMetadata)
         loads.load(location, key -> load(key, ViewMetadataParser::read)).metadata();
   }
 
-  /** What the table or view looks like whose metadata is at that location. */
+  /** Returns the shape of the table or view whose metadata is at a location. */
   RelationShape shape(String location, boolean view) {
     return shapes.load(
         location,
@@ -80,7 +83,7 @@ public final class MetadataCache {
       return new Entry(metadata, (int) Math.min(Integer.MAX_VALUE, file.getLength() + 1_000));
     } catch (RuntimeException e) {
       String name = location.substring(location.lastIndexOf('/') + 1);
-      throw StorageFailures.ofUnreadable("the metadata " + name + " of a table", e);
+      throw StorageFailures.ofUnreadable("the table metadata file " + name, e);
     }
   }
 }
