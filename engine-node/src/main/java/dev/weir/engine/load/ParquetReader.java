@@ -15,15 +15,17 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a Parquet file. Times are cut to microseconds, which tables have: rounded, the last
- * nanosecond of a year would be in the next one.
+ * Reads a Parquet file. Nanosecond times are truncated to the microsecond precision of tables;
+ * rounding would move the last nanosecond of a year into the next year.
  */
 public record ParquetReader(StatementRun run, DuckDBConnection connection, Path file)
     implements FileReader {
-  /** The row as the file has it: the alias of the scan, or a struct next to the cut columns. */
+  /**
+   * The name of the original row: the scan's alias, or a struct alongside the truncated columns.
+   */
   private static final String SENT = "weir_sent";
 
-  /** Types with nanoseconds: what they become, and how. */
+  /** For each nanosecond type, the target type and the SQL template that truncates it. */
   private static final Map<String, Map.Entry<String, String>> CUT =
       Map.of(
           "TIMESTAMP_NS", Map.entry("TIMESTAMP", Microseconds.TIMESTAMP),
@@ -49,7 +51,7 @@ public record ParquetReader(StatementRun run, DuckDBConnection connection, Path 
         rows -> rows.next() ? rows.getLong(1) : 0);
   }
 
-  /** Names and types as the file has them. */
+  /** Returns the column names and types as stored in the file. */
   private List<Map.Entry<String, String>> written() throws SQLException, InterruptedException {
     return MappedSource.describe(run, connection, "SELECT * FROM " + relation());
   }
@@ -81,7 +83,7 @@ public record ParquetReader(StatementRun run, DuckDBConnection connection, Path 
     return SENT + "." + SqlText.name(column);
   }
 
-  // The row's place in the file is known to every thread: numbering does not serialise the scan.
+  // Every scan thread knows file_row_number, so numbering the rows does not serialize the scan.
   @Override
   public String rowNumber() {
     return "file_row_number";

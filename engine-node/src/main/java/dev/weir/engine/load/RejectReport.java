@@ -15,8 +15,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a file that were put aside, kept in the object store as CSV: line, column, reason, text.
- * Not thread-safe.
+ * The rejected rows of a load, saved in the object store as CSV with the columns line, column,
+ * reason and text. Not thread-safe.
  */
 final class RejectReport implements RowFile.Rejects {
   private static final String FOLDER = "rejects/";
@@ -30,8 +30,8 @@ final class RejectReport implements RowFile.Rejects {
   private long count;
 
   /**
-   * @param file where it is until it is kept
-   * @param rowsMax beyond it the load is refused
+   * @param file the local file that holds the report until it is saved
+   * @param rowsMax the load fails if more rows than this are rejected
    */
   RejectReport(Path file, int rowsMax) {
     this.file = file;
@@ -43,7 +43,10 @@ final class RejectReport implements RowFile.Rejects {
     add(null, line, column, reason, row);
   }
 
-  /** Receives the rows of one file. The report of several files has a column with their names. */
+  /**
+   * Returns the listener for one file. With several files, the report has a column for the file
+   * name.
+   */
   RowFile.Rejects of(LoadFile source) {
     return source.label().isEmpty()
         ? this
@@ -61,7 +64,7 @@ final class RejectReport implements RowFile.Rejects {
               rowsMax,
               line,
               reason),
-          "Nothing was loaded. Are the columns and options those of this file?");
+          "Nothing was loaded. Check that the columns and options match the file.");
     }
     if (out == null) {
       out = Files.newBufferedWriter(file);
@@ -81,7 +84,7 @@ final class RejectReport implements RowFile.Rejects {
     }
   }
 
-  /** What was wrong with the first rows. */
+  /** Returns the reasons for the first rejected rows. */
   List<String> first() {
     return List.copyOf(first);
   }
@@ -90,7 +93,7 @@ final class RejectReport implements RowFile.Rejects {
     return count;
   }
 
-  /** Puts it into the store and says its key. */
+  /** Saves the report in the store and returns its key. */
   String keep(ObjectStore store, String queryId) throws IOException {
     if (out != null) {
       out.close();

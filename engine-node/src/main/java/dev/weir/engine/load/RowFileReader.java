@@ -17,14 +17,14 @@ import org.apache.iceberg.types.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads delimited text, workbooks and JSON by way of a copy in one plain form, so that neither the
- * SQL engine nor anybody else has to guess.
+ * Reads delimited text, workbooks and JSON by first copying them to a canonical CSV file, which
+ * DuckDB reads without auto-detection.
  */
 final class RowFileReader implements FileReader {
   private static final String ROW = "weir_row";
   private static final String LINE = "weir_line";
 
-  /** The engine's own limit of a line; its buffers are a multiple of it. */
+  /** DuckDB's default line size limit. Its buffer sizes are a multiple of the limit. */
   private static final long LINE_BYTES = 2L << 20;
 
   private static final long UTF8_BYTES_MAX = 3;
@@ -35,16 +35,16 @@ final class RowFileReader implements FileReader {
   private final RowFile.Rejects rejects;
   private boolean inferred;
 
-  /** Finds out the types of columns with lists and objects. */
+  /** Infers the types of columns that contain JSON arrays and objects. */
   @FunctionalInterface
   interface NestedTypes {
-    /** Types by {@code c} and the index of the column; a column that is missing is text. */
+    /** Returns the types, keyed by {@code c} plus the column index. An absent column is text. */
     Map<String, String> find() throws SQLException, InterruptedException;
   }
 
   /**
-   * @param nested asked only for a file that has such columns
-   * @param copy where the plain form is written to
+   * @param nested called only if the file has nested columns
+   * @param copy the path for the canonical CSV file
    */
   RowFileReader(RowFile file, NestedTypes nested, Path copy, RowFile.Rejects rejects) {
     this.file = file;

@@ -16,24 +16,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Rows of parameters in a Parquet file, for a statement that is meant for each of them: they stand
- * in its query as a relation beside its tables, so that it is one query and one commit. Immutable.
+ * The parameter rows of a batch execution, stored in a Parquet file. They are joined into the
+ * statement's query as a relation, so the whole batch is one query and one commit. Immutable.
  *
- * @param file that the session may read
- * @param types of its columns, in the order of the parameters
+ * @param file a file that the session may read
+ * @param types the column types, in parameter order
  */
 public record ParameterRows(Path file, List<String> types) {
-  // Names that no table has: statements name their columns without a table.
+  // These names must not collide with table columns, because statements use unqualified column
+  // names.
   private static final String NAME = "weir_parameters";
   private static final String COLUMN = "weir_parameter_";
   private static final String ROW = "weir_parameter_row";
 
-  /** Number of the row, from 0. */
+  /** The column with the zero-based row number. */
   public static final String NUMBER = NAME + "." + ROW;
 
   /**
-   * Whether the statement does the same to all rows at once as to one after the other: it must not
-   * read what it has written for an earlier row.
+   * Returns whether executing the statement once for all rows is equivalent to executing it row by
+   * row. It must not read anything that it wrote for an earlier row.
    */
   public static boolean suits(Command command) {
     return switch (command) {
@@ -61,7 +62,7 @@ public record ParameterRows(Path file, List<String> types) {
             .noneMatch(each -> read.contains(each.column().toLowerCase(Locale.ROOT)));
   }
 
-  /** Every word and quoted name, in lower case. */
+  /** Returns every word and quoted identifier, in lower case. */
   private static Set<String> names(SqlSlice slice) {
     Set<String> names = new HashSet<>();
     for (Token token : SqlLexer.tokenize(slice.text())) {
@@ -72,12 +73,12 @@ public record ParameterRows(Path file, List<String> types) {
     return names;
   }
 
-  /** The parameter of that number, from 0. */
+  /** Returns the column for a zero-based parameter index. */
   static String column(int parameter) {
     return NAME + "." + COLUMN + parameter;
   }
 
-  /** A relation of the same columns without rows: what a query is checked with. */
+  /** Returns a placeholder relation with the same columns, used to validate the query. */
   public String standIn() {
     return "(SELECT "
         + IntStream.range(0, types.size())
@@ -89,7 +90,7 @@ public record ParameterRows(Path file, List<String> types) {
         + NAME;
   }
 
-  /** A checked query with the rows in place of {@link #standIn}. */
+  /** Replaces {@link #standIn} in a validated query with the actual rows. */
   String placed(String sql) {
     String names =
         IntStream.range(0, types.size())

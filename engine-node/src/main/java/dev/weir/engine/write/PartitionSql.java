@@ -19,13 +19,13 @@ import org.duckdb.DuckDBFunctions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iceberg's partition transforms as expressions of the SQL engine: equal for rows of one partition,
- * different for those of two. Stateless.
+ * Translates Iceberg partition transforms to DuckDB expressions, whose values are equal exactly for
+ * rows in the same partition.
  */
 final class PartitionSql {
   private static final Pattern TRANSFORM = Pattern.compile("([a-z]+)(?:\\[(\\d+)])?");
 
-  /** Iceberg's hashes, which the SQL engine does not have. */
+  /** The name prefix of the functions that implement Iceberg's bucket hash, which DuckDB lacks. */
   private static final String HASH = "weir_hash_";
 
   private static final String HASH_NUMBER = HASH + "number";
@@ -33,7 +33,7 @@ final class PartitionSql {
 
   private PartitionSql() {}
 
-  /** Teaches an engine the functions that the terms need; again does no harm. */
+  /** Registers the functions that the expressions need. Idempotent. */
   static void prepare(DuckDBConnection connection, List<String> terms) throws SQLException {
     if (terms.stream().noneMatch(term -> term.startsWith(HASH))) {
       return;
@@ -52,7 +52,8 @@ final class PartitionSql {
             .withReturnType(Long.class)
             .withFunction((String value) -> hash(value))
             .register(connection);
-    // The driver lists every function that was ever registered, of engines that are gone, too.
+    // The driver retains every function ever registered, even for closed databases, which would
+    // leak memory.
     DuckDBDriver.clearFunctionsRegistry();
   }
 
@@ -61,9 +62,9 @@ final class PartitionSql {
   }
 
   /**
-   * An expression for each field of the partitioning.
+   * Returns one expression per partition field.
    *
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for a transform that is not known
+   * @throws WeirException STATEMENT_NOT_SUPPORTED for an unknown transform
    */
   static List<String> terms(TableLayout layout) {
     return layout.partitioning().fields().stream().map(field -> term(layout, field)).toList();
@@ -84,9 +85,9 @@ final class PartitionSql {
       default ->
           throw new WeirException(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
-              "the table is partitioned by " + field.transform() + ", which Weir does not know",
-              "Write it with the engine that made it, or copy it: CREATE TABLE … PRIMARY KEY (…) AS"
-                  + " SELECT.");
+              "the table is partitioned by " + field.transform() + ", which Weir does not support",
+              "Write to the table with the engine that created it, or copy it: CREATE "
+                  + "TABLE … PRIMARY KEY (…) AS SELECT.");
     };
   }
 
@@ -99,12 +100,12 @@ final class PartitionSql {
     };
   }
 
-  /** The number of the stripe that a whole number is in, rounded down below zero, too. */
+  /** Returns an expression for floor division, which rounds down for negative numbers too. */
   private static String stripe(String number, String width) {
     return "(" + number + " // " + width + " - (" + number + " % " + width + " < 0)::INTEGER)";
   }
 
-  /** A decimal without its point. */
+  /** Returns an expression for a decimal's unscaled value. */
   private static String digits(String column) {
     return "replace(" + column + "::VARCHAR, '.', '')::HUGEINT";
   }
@@ -118,10 +119,8 @@ final class PartitionSql {
       default ->
           throw new WeirException(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
-              "the table is partitioned by a hash of "
-                  + type
-                  + " values, which Weir does not write",
-              "Write it with the engine that made it.");
+              "the table is partitioned by a hash of " + type + " values, which Weir cannot write",
+              "Write to the table with the engine that created it.");
     };
   }
 
@@ -137,7 +136,7 @@ final class PartitionSql {
         : column + "::VARCHAR";
   }
 
-  /** A column, or a field inside of one. */
+  /** Returns the quoted path of the source column, which may be a nested field. */
   private static String column(TableLayout layout, PartitionField field) {
     String name = layout.schema().findColumnName(field.sourceId());
     return layout.schema().asStruct().field(field.sourceId()) != null

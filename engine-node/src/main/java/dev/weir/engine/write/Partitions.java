@@ -19,27 +19,27 @@ import org.apache.iceberg.types.Type;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Splits written files so that each holds rows of one partition, which is what Iceberg asks for.
- * The SQL engine puts rows of a partition together ({@link PartitionSql}); which partition that is,
- * Iceberg's own transforms tell of one of its rows. Stateless.
+ * Splits written files so that each contains rows of only one partition, as Iceberg requires.
+ * DuckDB groups the rows by partition ({@link PartitionSql}); the partition value is then computed
+ * from one row of each group with Iceberg's own transforms.
  */
 public final class Partitions {
-  /** Partitions that one statement may write to: each gets a file or more of its own. */
+  /** Maximum number of partitions that one statement may write to; each gets at least one file. */
   static final int PARTITIONS_MAX = 2_000;
 
   private static final int ROW_GROUP_ROWS_MIN = 2_048;
 
-  /** Rows of one partition, which follow each other in the staged file. */
+  /** The rows of one partition, which are contiguous in the staged file. */
   private record Group(PartitionData partition, long rows) {}
 
   private Partitions() {}
 
   /**
-   * @param connection of a {@link WriteEngine}
-   * @param files of one statement, without partitions
-   * @param folder for the new files; not there yet
-   * @return the files themselves where there is nothing to split
-   * @throws WeirException TOO_MANY_PARTITIONS
+   * @param connection a {@link WriteEngine} connection
+   * @param files the unpartitioned files of one statement
+   * @param folder a nonexistent directory for the new files
+   * @return the split files, or the same files if no split is needed
+   * @throws WeirException BAD_REQUEST if there are too many partitions
    */
   public static List<WrittenFile> split(
       StatementRun run,
@@ -92,7 +92,7 @@ public final class Partitions {
     return split;
   }
 
-  /** Small enough that few rows of other partitions are read with those of one. */
+  /** Returns a row group size small enough that reading one partition reads few rows of others. */
   private static int rowGroupRows(TableLayout layout, long partitionRows) {
     return (int)
         Math.clamp(
@@ -152,9 +152,9 @@ public final class Partitions {
           ErrorCode.BAD_REQUEST,
           "the rows belong to more than "
               + PARTITIONS_MAX
-              + " partitions, which is the most that one statement may write to",
-          "Write them in several statements, or partition the table by something coarser, such as"
-              + " the month in place of the day.");
+              + " partitions, which is the limit for one statement",
+          "Write the rows in several statements, or use a coarser partitioning, such as"
+              + " by month instead of by day.");
     }
     return groups;
   }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Finds the columns of a query without running it. Thread-safe. */
+/** Determines the columns of a query without running it. Thread-safe. */
 public final class QueryColumns {
   private final SessionOpener sessions;
 
@@ -20,10 +20,10 @@ public final class QueryColumns {
   }
 
   /**
-   * Names and types of the query's columns, as DuckDB's DESCRIBE prints them, in order.
+   * Returns the names and types of the query's columns in order, as reported by DuckDB's DESCRIBE.
    *
-   * @param names for the columns in place of the query's own; empty: keep them
-   * @throws WeirException what is wrong with the query, with its place in the statement
+   * @param names aliases for the columns; empty to keep the query's own names
+   * @throws WeirException if the query is invalid, with the position in the statement
    */
   public List<Map.Entry<String, String>> describe(
       SqlSlice query, List<String> names, QueryContext context) throws InterruptedException {
@@ -31,9 +31,10 @@ public final class QueryColumns {
   }
 
   /**
-   * As {@link #describe(SqlSlice, List, QueryContext)}, after a look at what the query reads.
+   * Like {@link #describe(SqlSlice, List, QueryContext)}, but lets the caller inspect the query's
+   * session.
    *
-   * @param check may refuse the query by throwing
+   * @param check may reject the query by throwing
    */
   public List<Map.Entry<String, String>> describe(
       SqlSlice query, List<String> names, QueryContext context, Consumer<SqlSession> check)
@@ -48,7 +49,7 @@ public final class QueryColumns {
     }
   }
 
-  /** Text of the query with those names for its columns, as a view keeps it. */
+  /** Returns the query's SQL with the given column aliases, as stored in a view. */
   public String text(SqlSlice query, List<String> names) {
     if (!query.parameters().isEmpty()) {
       SqlSlice.Parameter first = query.parameters().getFirst();
@@ -58,8 +59,8 @@ public final class QueryColumns {
               ErrorCode.STATEMENT_NOT_SUPPORTED,
               query.offset() + first.offset(),
               first.length(),
-              "a view has no parameters",
-              "Write the value.");
+              "a view cannot have parameters",
+              "Replace the parameter with a literal value.");
     }
     return composed(query, names).text();
   }

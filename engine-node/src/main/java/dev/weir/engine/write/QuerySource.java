@@ -19,23 +19,26 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a query inside a statement, on a session that sees what the caller may see. Stateless.
+ * Opens the query inside a write statement, in a session with the caller's privileges and policies.
  */
 public final class QuerySource {
 
   private QuerySource() {}
 
   /**
-   * An open query; whoever has it closes the session.
+   * An open query. Its owner must close the session.
    *
-   * @param sql that the session runs
-   * @param columns name and type, in order
-   * @param numbered whether another column follows them: the number of the row of parameters
+   * @param sql the SQL that the session runs
+   * @param columns the column names and types, in order
+   * @param numbered whether an extra last column holds the parameter row number
    */
   public record OpenQuery(
       SqlSession session, String sql, List<Map.Entry<String, String>> columns, boolean numbered) {
 
-    /** The query as a relation whose columns are c0, c1 and so on: its own names may repeat. */
+    /**
+     * Returns the query as a relation with columns c0, c1 and so on, because its own column names
+     * may not be unique.
+     */
     String relation() {
       String names =
           IntStream.range(0, columns.size() + (numbered ? 1 : 0))
@@ -45,9 +48,9 @@ public final class QuerySource {
     }
 
     /**
-     * Whether the query reads the table in that state and no other.
+     * Returns whether the query reads the table at exactly this snapshot.
      *
-     * @param state null: the table has never had rows
+     * @param state null if the table has no snapshot
      */
     boolean isPinnedTo(TableIdentifier name, @Nullable Snapshot state) {
       String id = state == null ? null : Long.toString(state.snapshotId());
@@ -57,10 +60,10 @@ public final class QuerySource {
     }
 
     /**
-     * Tells what becomes of a table when the query gives its columns, in order, to those.
+     * Reports the lineage of writing the query's columns, in order, to the given table columns.
      *
-     * @param replaced whether nothing is left of what is in the table
-     * @param tableColumns null for a column of the query that none gets
+     * @param replaced whether the table's existing content is replaced
+     * @param tableColumns the target of each query column; null for a column that is not written
      */
     public void tell(
         Progress progress,
@@ -71,7 +74,7 @@ public final class QuerySource {
       progress.makes(sources.derive(table.toString(), replaced, tableColumns), sources.views());
     }
 
-    /** The source that gives its columns, in order, to those of the table. */
+    /** Returns a source that maps the query's columns, in order, to the given table columns. */
     public MappedSource to(List<String> tableColumns) {
       Map<String, MappedSource.Column> mapped = new LinkedHashMap<>();
       for (int i = 0; i < tableColumns.size(); i++) {
@@ -94,7 +97,7 @@ public final class QuerySource {
       };
     }
 
-    // Places in what was run mean nothing: the query was wrapped.
+    // Drop the error position: it refers to the wrapped query, not to the user's statement.
     private static WeirException failure(SqlSession session, SQLException cause) {
       WeirException known = session.failure(cause);
       return new WeirException(
@@ -102,7 +105,7 @@ public final class QuerySource {
     }
   }
 
-  /** Opens the query; its failures carry their place in the whole statement. */
+  /** Opens the query. Errors carry their position in the whole statement. */
   public static OpenQuery open(
       SessionOpener opener, QueryContext context, ComposedSql query, StatementRun run)
       throws InterruptedException {
@@ -118,7 +121,7 @@ public final class QuerySource {
   private static OpenQuery described(SqlSession session, ComposedSql query, StatementRun run)
       throws InterruptedException {
     try {
-      // DESCRIBE would shift the places of failures, so the bare text is bound before.
+      // Bind the bare query first, because DESCRIBE would shift error positions.
       requireBound(session, query);
       boolean numbered = query.rows() != null;
       String sql = query.rows() == null ? session.sql() : query.rows().placed(session.sql());
@@ -128,7 +131,7 @@ public final class QuerySource {
       return new OpenQuery(
           session, sql, columns.subList(0, columns.size() - (numbered ? 1 : 0)), numbered);
     } catch (SQLException failure) {
-      // What depends on the values of parameters.
+      // Only errors that depend on parameter values remain at this point.
       WeirException known = OpenQuery.failure(session, failure);
       session.close();
       throw known;

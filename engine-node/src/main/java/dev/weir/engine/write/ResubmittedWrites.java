@@ -18,10 +18,10 @@ public final class ResubmittedWrites {
   }
 
   /**
-   * The row count of the statement if it has committed to {@code table}; empty if it has not, or
-   * has no write id.
+   * Returns the statement's row count if it has already committed to {@code table}; empty if it has
+   * not or has no write ID.
    *
-   * @throws WeirException UNAVAILABLE if the table cannot be loaded now
+   * @throws WeirException UNAVAILABLE if the table cannot be loaded
    */
   public OptionalLong findRows(TableIdentifier table, QueryContext context) {
     WriteId id = WriteId.of(context);

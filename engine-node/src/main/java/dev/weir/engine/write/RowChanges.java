@@ -31,10 +31,10 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes and updates rows by copy on write: the statement's condition runs as a query with the
- * caller's rights and gives keys; the files that hold those keys are copied without or with the
- * changed rows; all of it is one commit that fails when anybody else has changed the table since,
- * and is then tried again from the query on. Thread-safe.
+ * Executes DELETE and UPDATE with copy-on-write. The condition runs as a query with the caller's
+ * privileges and yields keys; the files containing those keys are rewritten; the result is one
+ * commit. If the table changed concurrently, the commit fails and the statement is retried from the
+ * query. Thread-safe.
  */
 public final class RowChanges {
   private final TableWriter writer;
@@ -57,9 +57,9 @@ public final class RowChanges {
   }
 
   /**
-   * Deletes the rows that the condition is true for.
+   * Deletes the rows that match the condition.
    *
-   * @param rows of parameters, for each of which the statement is meant; null: it has them once
+   * @param rows the parameter rows of a batch execution; null for a single execution
    */
   public WriteResult delete(
       DataCommand.Delete delete,
@@ -74,7 +74,7 @@ public final class RowChanges {
     return change(relation, delete.alias(), List.of(), delete.where(), rows, context, progress);
   }
 
-  /** Deletes every row. */
+  /** Deletes all rows. */
   public WriteResult truncate(DataCommand.Truncate truncate, QueryContext context)
       throws InterruptedException {
     Relation relation = require(truncate.table(), Privilege.DELETE, context);
@@ -83,16 +83,16 @@ public final class RowChanges {
           ErrorCode.PERMISSION_DENIED,
           "a row filter hides rows of "
               + TableAccess.identifier(relation)
-              + ", TRUNCATE would delete them too",
-          "DELETE FROM deletes the rows that you see.");
+              + " from you, and TRUNCATE would delete them too",
+          "Use DELETE FROM, which deletes only the rows that you can see.");
     }
     return deleteAll(relation, context);
   }
 
   /**
-   * Changes the rows that the condition is true for.
+   * Updates the rows that match the condition.
    *
-   * @param rows as for {@link #delete}
+   * @param rows see {@link #delete}
    */
   public WriteResult update(
       DataCommand.Update update,
@@ -109,17 +109,16 @@ public final class RowChanges {
     if (context.request().asOf() != null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the past cannot be changed: the request asks for the tables of an earlier time",
+          "cannot modify a table in a time travel request",
           "Send the statement without asOf.");
     }
     Relation relation = access.require(name, RelationKind.TABLE, privilege, context);
     if (!context.caller().admin() && relation.getPolicy().getColumnMasksCount() > 0) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "columns of "
+          "you cannot modify "
               + TableAccess.identifier(relation)
-              + " are masked for you: what you do not"
-              + " see you cannot change",
+              + " because some of its columns are masked for you",
           "Ask an administrator for a role without masks.");
     }
     return relation;
@@ -302,9 +301,9 @@ public final class RowChanges {
       if (keyed && outcome.rows() != changed) {
         throw new WeirException(
             ErrorCode.PRIMARY_KEY_DUPLICATE,
-            "the table has rows with the same key, which another engine has written: "
+            "the table has rows with the same key, written by another engine: "
                 + outcome.rows()
-                + " rows have one of the "
+                + " rows match the "
                 + changed
                 + " keys",
             "Nothing was written. Copy the table without the duplicates first.");

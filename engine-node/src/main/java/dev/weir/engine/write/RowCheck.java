@@ -12,16 +12,16 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Holds what a statement writes against the policy of its caller: who sees only some rows may leave
- * only such rows, and may not put rows in the place of others unseen.
+ * Checks written rows against the caller's policy. A caller with a row filter may write only rows
+ * that pass it, and may not replace rows that could be hidden.
  *
- * @param table that is written
- * @param filter predicate over its columns; empty: the caller sees every row
+ * @param table the target table
+ * @param filter a SQL predicate over its columns; empty if the caller can see all rows
  */
 public record RowCheck(TableIdentifier table, String filter) {
 
   /**
-   * @throws WeirException PERMISSION_DENIED when the row filter cannot be used
+   * @throws WeirException PERMISSION_DENIED if the row filter is invalid
    */
   public static RowCheck of(Relation relation, SessionOpener sessions) {
     TableIdentifier table = TableAccess.identifier(relation);
@@ -29,8 +29,8 @@ public record RowCheck(TableIdentifier table, String filter) {
   }
 
   /**
-   * Refuses to replace rows of a table that the caller does not see as it is: the rows that go
-   * might be hidden ones, or have values that are masked.
+   * Rejects replacing rows if the caller has a row filter or column mask on the table, because the
+   * replaced rows could be hidden or contain masked values.
    *
    * @throws WeirException PERMISSION_DENIED
    */
@@ -41,14 +41,16 @@ public record RowCheck(TableIdentifier table, String filter) {
           ErrorCode.PERMISSION_DENIED,
           (filtered ? "a row filter hides rows of " : "a column mask hides values of ")
               + TableAccess.identifier(relation)
-              + " from you, so you cannot replace rows of it",
-          "INSERT rows with new keys, or UPDATE the rows that you see.");
+              + " from you, so you cannot replace its rows",
+          "INSERT rows with new keys, or UPDATE the rows that you can see.");
     }
   }
 
   /**
-   * @param key columns by which a row is named in the failure
-   * @throws WeirException PERMISSION_DENIED for a row that the caller would not see
+   * Checks that all written rows pass the row filter.
+   *
+   * @param key the columns that identify a row in the error message
+   * @throws WeirException PERMISSION_DENIED if a row would be hidden from the caller
    */
   void require(
       StatementRun run, DuckDBConnection connection, List<WrittenFile> files, List<String> key)
@@ -75,8 +77,8 @@ public record RowCheck(TableIdentifier table, String filter) {
             row -> {
               throw new WeirException(
                   ErrorCode.PERMISSION_DENIED,
-                  "the row with " + row + " would be one of " + table + " that you do not see",
-                  "Nothing was written. Write only rows that your role's row filter shows.");
+                  "the row with " + row + " would be hidden from you by the row filter on " + table,
+                  "Nothing was written. Write only rows that pass your role's row filter.");
             });
   }
 }

@@ -29,7 +29,7 @@ import org.apache.iceberg.util.DataFileSet;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
-/** Adds rows in the place of those that have their keys. Thread-safe. */
+/** Writes rows that replace existing rows with the same primary key. Thread-safe. */
 public final class RowReplacement {
   private final TableWriter writer;
   private final KeyedRewrite rewrite;
@@ -44,10 +44,10 @@ public final class RowReplacement {
   }
 
   /**
-   * Writes the rows of {@code source}; rows of the same key go.
+   * Writes the rows of {@code source}, replacing rows with the same key.
    *
-   * @param record of the load that brings them; one that has happened meanwhile writes nothing
-   * @return how many rows were written
+   * @param record the load's ID; nothing is written if that load was committed concurrently
+   * @return the result, with the number of rows written
    */
   public WriteResult replace(
       Table table, RowSource source, LoadRecord record, QueryContext context, Progress progress)
@@ -63,10 +63,10 @@ public final class RowReplacement {
   }
 
   /**
-   * As {@link #replace}, for rows that depend on the table as it is: they are written only when
-   * nobody has changed it since.
+   * Like {@link #replace}, for rows computed from the table's current state: commits only if the
+   * table has not changed since.
    *
-   * @throws CommitFailedException when somebody has; nothing was written
+   * @throws CommitFailedException if it has changed; nothing was written
    */
   WriteResult replaceUnchanged(
       Table table, RowSource source, QueryContext context, Progress progress)
@@ -121,12 +121,16 @@ public final class RowReplacement {
     if (layout.keyColumns().isEmpty()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the table has no primary key, by which a row could replace another: another engine made it",
-          "Copy it: CREATE TABLE … PRIMARY KEY (…) AS SELECT * FROM it.");
+          "cannot replace rows: the table was created by another engine and has no "
+              + "primary key",
+          "Copy it to a table with a key: CREATE TABLE … PRIMARY KEY (…) AS SELECT * " + "FROM ….");
     }
   }
 
-  /** False when the load had happened already; then nothing was written. */
+  /**
+   * Commits, retrying on conflicts. Returns false, having written nothing, if the load was already
+   * committed.
+   */
   private boolean commit(
       Table table,
       TableLayout layout,
@@ -189,9 +193,9 @@ public final class RowReplacement {
   }
 
   /**
-   * Commits an overwrite; when it fails, the files that it would have rewritten are withdrawn.
+   * Commits an overwrite. On failure, the rewritten files are deleted.
    *
-   * @param conflicts rows that nobody else may have added since {@code base}
+   * @param conflicts the commit fails if rows matching this filter were added since {@code base}
    */
   void commitOnce(
       Table table,
@@ -225,10 +229,10 @@ public final class RowReplacement {
   }
 
   /**
-   * Iceberg validates only the deletes whose bounds match the conflict filter. A concurrent delete
-   * of any other row of a rewritten file would be lost.
+   * Iceberg validates only the deletes whose bounds match the conflict filter, so a concurrent
+   * equality delete of another row in a rewritten file would be lost.
    *
-   * @param ancestors of the commit, newest first
+   * @param ancestors the ancestors of the commit, newest first
    */
   private static boolean hasNoEqualityDeletesSince(Snapshot base, Iterable<Snapshot> ancestors) {
     return StreamSupport.stream(ancestors.spliterator(), false)

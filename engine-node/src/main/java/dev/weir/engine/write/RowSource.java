@@ -7,34 +7,37 @@ import java.sql.SQLException;
 import java.util.List;
 import org.duckdb.DuckDBConnection;
 
-/** Rows that are to be written: a query and the open connection that it runs on. */
+/** The rows to write: a query and the open connection that it runs on. */
 public interface RowSource extends AutoCloseable {
 
-  /** Owned by the source. */
+  /** Returns the connection, which the source owns. */
   DuckDBConnection connection();
 
   /**
-   * The query. Its columns have the names and types of the table's.
+   * Returns the query, whose columns have the names and types of the table's columns.
    *
-   * @param layout of the table now
+   * @param layout the table's current layout
    */
   String query(TableLayout layout);
 
-  /** Columns of the table for which the source has no values. */
+  /** Returns the table columns for which the source has no values. */
   List<String> omittedColumns(TableLayout layout);
 
-  /** Refuses or reports the values of a file that their columns change; see {@link LossCheck}. */
+  /**
+   * Rejects or warns about input values that their columns cannot store exactly. See {@link
+   * LossCheck}.
+   */
   void checkLoss(TableLayout layout, QueryContext context, Progress progress)
       throws SQLException, InterruptedException;
 
-  /** Whether keys were made so that no two are the same. */
+  /** Returns whether the keys are generated and therefore unique. */
   boolean keyIsUnique();
 
-  /** The best account of why the query failed; it may look at the rows once more. */
+  /** Returns the most specific error for a failure of the query. May scan the rows again. */
   WeirException explain(StatementRun run, TableLayout layout, SQLException failure)
       throws InterruptedException;
 
-  /** Number of the first row without a value in {@code column}, from 1; 0 when not known. */
+  /** Returns the one-based number of the first row with NULL in {@code column}, or 0 if unknown. */
   long firstNull(StatementRun run, TableLayout layout, String column) throws InterruptedException;
 
   @Override

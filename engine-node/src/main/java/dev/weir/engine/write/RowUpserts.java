@@ -18,14 +18,17 @@ import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.types.Types;
 
 /**
- * Runs INSERT … ON CONFLICT: a query over the statement's rows and the table gives the rows as they
- * are to be, which take the place of those with their keys in one commit. When somebody else has
- * changed the table meanwhile, it begins again with the query. Thread-safe.
+ * Executes INSERT … ON CONFLICT. A query over the new rows and the table computes the resulting
+ * rows, which replace the rows with the same keys in one commit. If the table changed concurrently,
+ * the statement is retried from the query. Thread-safe.
  */
 public final class RowUpserts {
   private static final int TURNS = 64;
 
-  /** Statements of this process that would only be in each other's way wait for their turn. */
+  /**
+   * Striped locks that serialize this process's upserts to the same table, which would otherwise
+   * conflict.
+   */
   private final List<Lock> turns =
       Stream.generate(() -> (Lock) new ReentrantLock(true)).limit(TURNS).toList();
 
@@ -35,7 +38,7 @@ public final class RowUpserts {
   private final int attemptsMax;
 
   /**
-   * @param attemptsMax how often a statement is tried when others are faster
+   * @param attemptsMax the maximum number of attempts when commits conflict
    */
   public RowUpserts(
       RowReplacement replacement, Catalogs catalogs, SessionOpener sessions, int attemptsMax) {

@@ -7,12 +7,14 @@ import dev.weir.sql.Token.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code VALUES (a, b)}, the query of most INSERTs. Stateless. */
+/** Recognizes a single-row {@code VALUES (a, b)} query, the most common form of INSERT. */
 public final class SingleRow {
 
   private SingleRow() {}
 
-  /** What is between the brackets; null when the query is another one, or has more rows. */
+  /**
+   * Returns the text between the parentheses, or null if the query is not a single-row VALUES list.
+   */
   public static @Nullable SqlSlice of(SqlSlice query) {
     String sql = query.text();
     List<Token> tokens = SqlLexer.tokenize(sql);

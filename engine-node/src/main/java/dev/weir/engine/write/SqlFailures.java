@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
-/** Failures of the SQL engine and of files as failures of Weir. Stateless. */
+/** Translates DuckDB and I/O failures during writes to Weir errors. */
 public final class SqlFailures {
   private static final int MESSAGE_MAX = 500;
 
   private SqlFailures() {}
 
-  /** The kinds of exception that writing tells apart. */
+  /** The categories of DuckDB errors that the write path distinguishes. */
   public enum Kind {
     CONVERSION,
     BINDER,
@@ -38,7 +38,7 @@ public final class SqlFailures {
     };
   }
 
-  /** What the engine said, on one line, at most 500 characters. */
+  /** Returns DuckDB's message on one line, truncated to 500 characters. */
   public static String messageOf(SQLException failure) {
     String text = EngineError.of(failure).message();
     int end = text.indexOf("\n\n");
@@ -46,7 +46,7 @@ public final class SqlFailures {
     return text.length() <= MESSAGE_MAX ? text : text.substring(0, MESSAGE_MAX) + "…";
   }
 
-  /** A failure of a write that no better explanation was found for. */
+  /** Translates a write failure for which no more specific explanation was found. */
   public static WeirException of(SQLException failure, Path folder) {
     String message = messageOf(failure);
     return switch (kindOf(failure)) {
@@ -55,7 +55,7 @@ public final class SqlFailures {
       case MEMORY ->
           new WeirException(
               ErrorCode.OUT_OF_MEMORY,
-              "the write needs more memory and spill space than it may have",
+              "the write exceeded its memory and spill space limits",
               "Write fewer rows at once, or give the cluster more memory.",
               failure);
       case INTERRUPTED ->

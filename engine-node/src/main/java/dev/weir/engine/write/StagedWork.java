@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Files of one statement in the making, and the journal of objects that it has put beside a table's
- * without having committed them. Thread-safe.
+ * The staging directory of one statement: its temporary files, and a journal of the objects that it
+ * has published but not yet committed. Thread-safe.
  */
 public final class StagedWork implements AutoCloseable {
   public static final String JOURNAL = "journal";
@@ -25,12 +25,14 @@ public final class StagedWork implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** A path in the folder that nothing is at. */
+  /** Returns an unused path in the directory. */
   public Path newPath(String name) {
     return folder.resolve(name + "-" + next.incrementAndGet());
   }
 
-  /** Remembers keys before the objects are made; on disk when it returns. */
+  /**
+   * Records keys before their objects are created. The record is durable when this method returns.
+   */
   void journal(List<String> keys) throws IOException {
     Path journal = folder.resolve(JOURNAL);
     try (FileChannel channel =
@@ -45,13 +47,15 @@ public final class StagedWork implements AutoCloseable {
     }
   }
 
-  /** What was journalled by a statement whose folder this was; older versions wrote locations. */
+  /**
+   * Reads the journal in a statement's directory. Older versions wrote locations instead of keys.
+   */
   public static List<String> journalled(Path folder) throws IOException {
     Path journal = folder.resolve(JOURNAL);
     return Files.exists(journal) ? Files.readAllLines(journal) : List.of();
   }
 
-  /** Keeps the journal for the next start: it is not known whether the commit happened. */
+  /** Retains the journal for the next start, because the outcome of the commit is unknown. */
   void keepJournal() throws IOException {
     Files.writeString(folder.resolve(UNDECIDED), "");
   }

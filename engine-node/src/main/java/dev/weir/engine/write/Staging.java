@@ -13,9 +13,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The folder where this process makes files before they are part of a table. Each process has one
- * of its own and holds a lock in it, so that the next start tells what a killed process left from
- * what a living one is writing. Thread-safe.
+ * The directory where this process writes files before they become part of a table. Each process
+ * has its own directory and holds a file lock in it, so that a later process can distinguish
+ * abandoned directories from live ones. Thread-safe.
  */
 public final class Staging implements AutoCloseable {
   private static final String OWNER_LOCK = "owner.lock";
@@ -40,14 +40,14 @@ public final class Staging implements AutoCloseable {
     return new Staging(folder, channel, channel.lock());
   }
 
-  /** A folder for one statement; closing it deletes it. */
+  /** Creates the directory for one statement. Closing the result deletes it. */
   StagedWork begin(String queryId) throws IOException {
     Path work = folder.resolve(queryId + "-" + UUID.randomUUID());
     Files.createDirectories(work);
     return new StagedWork(work);
   }
 
-  /** What processes that are gone have left in {@code root}. */
+  /** Returns the directories in {@code root} whose processes have exited. */
   public static List<Path> abandoned(Path root) throws IOException {
     if (!Files.isDirectory(root)) {
       return List.of();

@@ -24,8 +24,8 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the types of the parameters of statements that write: that of the column which a parameter
- * goes to, or what the SQL engine makes of it. Thread-safe.
+ * Infers the parameter types of write statements: the type of the column that a parameter is
+ * assigned to, or else the type that DuckDB infers. Thread-safe.
  */
 public final class StatementParameters {
   private final Catalogs catalogs;
@@ -38,7 +38,7 @@ public final class StatementParameters {
     this.sessions = sessions;
   }
 
-  /** Types by number of the parameter in the statement, in order; none for most commands. */
+  /** Returns the parameter types in statement order; empty for most commands. */
   public List<String> types(Command command, QueryContext context) {
     return switch (command) {
       case DataCommand.Insert insert when hasParameters(insert) -> insert(insert, context);
@@ -92,7 +92,7 @@ public final class StatementParameters {
     return ask(statement.query(), known, context);
   }
 
-  /** Types of the parameters that are what a column is set to. */
+  /** Returns the types of the parameters that are assigned directly to a column. */
   private static Map<Integer, String> assigned(List<Assignment> assignments, TableLayout layout) {
     Map<Integer, String> types = new HashMap<>();
     for (Assignment assignment : assignments) {
@@ -147,7 +147,7 @@ public final class StatementParameters {
   }
 
   /**
-   * @param known types by number of the parameter in the statement, from 0
+   * @param known the known types, by zero-based parameter index in the statement
    */
   private List<String> ask(ComposedSql query, Map<Integer, String> known, QueryContext context) {
     List<Integer> indexes = query.indexes();
@@ -163,7 +163,7 @@ public final class StatementParameters {
     } catch (WeirException failure) {
       throw query.placed(failure);
     }
-    // A number that the statement leaves out has a value as well, which nobody reads.
+    // A parameter number that the statement skips still takes a value, which is ignored.
     List<String> types =
         new ArrayList<>(Collections.nCopies(Collections.max(indexes) + 1, "VARCHAR"));
     for (int i = 0; i < indexes.size(); i++) {

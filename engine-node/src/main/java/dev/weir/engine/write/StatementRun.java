@@ -22,9 +22,8 @@ import org.duckdb.QueryProgress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs statements of the SQL engine so that the thread that waits can be interrupted, hears of
- * progress, and stops at the deadline. The engine's own call cannot be interrupted, so it runs on a
- * thread of its own. Thread-safe.
+ * Runs DuckDB statements with support for interruption, progress reports and a deadline. DuckDB's
+ * JDBC calls are not interruptible, so each runs on a separate thread. Thread-safe.
  */
 public final class StatementRun {
   private static final long POLL_MILLIS = 100;
@@ -35,7 +34,7 @@ public final class StatementRun {
   private final List<@Nullable Object> parameters;
 
   /**
-   * @param context whose parameters are those of every statement that has some
+   * @param context supplies the parameter values for every statement that has parameters
    */
   public StatementRun(QueryContext context, Progress progress) {
     this.deadline = context.deadline();
@@ -48,19 +47,19 @@ public final class StatementRun {
     progress.warn(warning);
   }
 
-  /** Reads what a statement answers. */
+  /** Reads a statement's result set. */
   @FunctionalInterface
   public interface Reader<T> {
     T read(ResultSet rows) throws SQLException;
   }
 
-  /** Runs a statement that answers nothing. */
+  /** Runs a statement that returns no rows. */
   public void execute(DuckDBConnection connection, String sql)
       throws SQLException, InterruptedException {
     run(connection, sql, PreparedStatement::execute, statement -> statement.execute(sql));
   }
 
-  /** Runs a statement and reads its answer. */
+  /** Runs a query and reads its result. */
   public <T> T query(DuckDBConnection connection, String sql, Reader<T> reader)
       throws SQLException, InterruptedException {
     return run(
@@ -78,16 +77,16 @@ public final class StatementRun {
         });
   }
 
-  /** What is done with a statement. */
+  /** An operation on a JDBC statement. */
   @FunctionalInterface
   private interface Use<S, T> {
     T of(S statement) throws SQLException;
   }
 
   /**
-   * @param bound runs a statement that has its parameters
-   * @param plain runs one without; the engine reads its text only then, so that even this can be
-   *     interrupted
+   * @param bound runs a prepared statement whose parameters are bound
+   * @param plain runs a statement without parameters; DuckDB parses it only then, so parsing can be
+   *     interrupted too
    */
   private <T> T run(
       DuckDBConnection connection,
@@ -124,7 +123,7 @@ public final class StatementRun {
           throw new WeirException(
               ErrorCode.DEADLINE_EXCEEDED,
               "the deadline passed while the statement was writing",
-              "Nothing was committed. Ask for a longer timeout or write fewer rows.");
+              "Nothing was committed. Increase the timeout or write fewer rows.");
         }
       }
     } catch (InterruptedException cancelled) {
@@ -147,7 +146,7 @@ public final class StatementRun {
     }
   }
 
-  // A cancel that comes before the engine has started is lost, hence again and again until it ends.
+  // A cancel that arrives before DuckDB has started is lost, so repeat it until the task ends.
   private static void stop(FutureTask<?> task, Statement statement) {
     boolean interrupted = false;
     while (!task.isDone()) {

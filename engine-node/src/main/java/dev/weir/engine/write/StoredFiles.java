@@ -36,13 +36,16 @@ import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.DeleteFileSet;
 
-/** Data files of a table as the SQL engine reads them for writing. Thread-safe. */
+/**
+ * Plans and fetches a table's existing data files so that DuckDB can read them during a write.
+ * Thread-safe.
+ */
 public final class StoredFiles {
   private final ObjectStore store;
   private final SessionOpener sessions;
 
   /**
-   * @param sessions know which rows of files are deleted
+   * @param sessions resolves the deleted rows of a file
    */
   StoredFiles(ObjectStore store, SessionOpener sessions) {
     this.store = store;
@@ -50,10 +53,10 @@ public final class StoredFiles {
   }
 
   /**
-   * Files of a snapshot that may hold rows that match {@code filter}.
+   * Returns the files of a snapshot that may contain rows matching {@code filter}.
    *
-   * @throws WeirException PERMISSION_DENIED when one is outside of the table's folder,
-   *     STATEMENT_NOT_SUPPORTED when one is no Parquet
+   * @throws WeirException PERMISSION_DENIED if a file is outside the table's location,
+   *     STATEMENT_NOT_SUPPORTED if a file is not Parquet
    */
   public static List<FileScanTask> plan(Table table, long snapshotId, Expression filter) {
     List<FileScanTask> files = new ArrayList<>();
@@ -69,7 +72,7 @@ public final class StoredFiles {
     return files;
   }
 
-  /** All data files of a snapshot, with their bounds and what deletes rows of them. */
+  /** Returns all data files of a snapshot, with their bounds and delete files. */
   public static List<FileScanTask> all(Table table, Snapshot snapshot) {
     List<FileScanTask> files = new ArrayList<>();
     try (CloseableIterable<FileScanTask> planned =
@@ -81,7 +84,7 @@ public final class StoredFiles {
     return files;
   }
 
-  /** What deletes rows of the files that go from a snapshot, and of none that stay. */
+  /** Returns the delete files that apply only to the removed data files. */
   public static DeleteFileSet outlived(
       Table table, Snapshot snapshot, Collection<FileScanTask> removed) {
     DeleteFileSet deletes = DeleteFileSet.create();
@@ -116,12 +119,16 @@ public final class StoredFiles {
     if (file.file().format() != FileFormat.PARQUET) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the table has data files in " + file.file().format() + ", Weir rewrites Parquet only",
+          "the table has data files in "
+              + file.file().format()
+              + ", but Weir can rewrite only Parquet",
           "Rewrite them as Parquet with the engine that wrote them.");
     }
   }
 
-  /** The files on this machine; fetched into {@code work} when the store is elsewhere. */
+  /**
+   * Returns the files as local sources, downloading them into {@code work} if the store is remote.
+   */
   public List<Source> fetch(Table table, Collection<FileScanTask> files, StagedWork work)
       throws IOException {
     ResolvedTable resolved = resolved(table);
@@ -151,7 +158,7 @@ public final class StoredFiles {
         table.currentSnapshot());
   }
 
-  /** The file on this machine; fetched into {@code work} when the store is elsewhere. */
+  /** Returns the local path of a file, downloading it into {@code work} if the store is remote. */
   Path local(String location, StagedWork work) throws IOException {
     String key = store.keyOf(location);
     Optional<Path> inPlace = store.localPath(key);
@@ -166,24 +173,27 @@ public final class StoredFiles {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
           "the data file " + key + " of the table is missing",
-          "Restore it, or take the table back to a snapshot that has all its files.",
+          "Restore the file, or roll the table back to a snapshot that has all its files.",
           missing);
     }
     return copy;
   }
 
   /**
-   * Text of a relation with the rows of stored files that are not deleted.
+   * Returns SQL for a relation with the live rows of stored files.
    *
-   * @param files at least one
-   * @param withFile whether it has {@link FileRows#FILE}
+   * @param files at least one file
+   * @param withFile whether to include the {@link FileRows#FILE} column
    */
   public static String relation(
       Table table, List<Source> files, List<Types.NestedField> columns, boolean withFile) {
     return new FileRows(resolved(table), columns, withFile, some -> false).of(files);
   }
 
-  /** Text of a relation with the rows of files that were just written, as they are. */
+  /**
+   * Returns SQL for a relation with the rows of newly written files, without schema mapping or
+   * deletes.
+   */
   static String written(Collection<Path> files) {
     return "read_parquet("
         + SqlText.strings(files.stream().map(Path::toString).toList())

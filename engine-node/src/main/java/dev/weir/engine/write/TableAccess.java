@@ -20,12 +20,11 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the relations that statements name and holds what is to be done to them against the
- * caller's rights. Names are found in any case when there is none that is spelled the same.
- * Thread-safe.
+ * Resolves the relations that statements refer to and checks the caller's privileges on them. Names
+ * are matched case-insensitively if there is no exact match. Thread-safe.
  */
 public final class TableAccess {
-  /** The one catalog, as the outermost part of a name. */
+  /** The name of the only catalog, allowed as the first part of a name. */
   private static final String CATALOG = "weir";
 
   private final MetaCalls meta;
@@ -34,7 +33,7 @@ public final class TableAccess {
     this.meta = meta;
   }
 
-  /** The full name that a statement means. */
+  /** Qualifies a name with the default namespace, or strips its catalog name. */
   public static TableIdentifier qualified(TableIdentifier name, QueryContext context) {
     String[] levels = name.namespace().levels();
     if (levels.length == 0) {
@@ -48,7 +47,7 @@ public final class TableAccess {
         : name;
   }
 
-  /** The table or view of that name, if the caller may know of it. */
+  /** Returns the table or view with this name, if it is visible to the caller. */
   public Optional<Relation> find(TableIdentifier name, QueryContext context) {
     TableIdentifier full = qualified(name, context);
     Relation exact =
@@ -71,7 +70,10 @@ public final class TableAccess {
         .findFirst();
   }
 
-  /** Everything that the caller may know of; {@code namespace} null: in all of them. */
+  /**
+   * Lists the relations visible to the caller in {@code namespace}, or in all namespaces if it is
+   * null.
+   */
   public ListRelationsResponse list(Caller caller, @Nullable Namespace namespace) {
     ListRelationsRequest.Builder request =
         ListRelationsRequest.newBuilder()
@@ -85,19 +87,19 @@ public final class TableAccess {
   }
 
   /**
-   * The table or view of that name.
+   * Returns the table or view with this name.
    *
-   * @throws WeirException TABLE_NOT_FOUND, with the nearest name as a hint
+   * @throws WeirException TABLE_NOT_FOUND, with the closest name as a hint
    */
   public Relation relation(TableIdentifier name, QueryContext context) {
     return find(name, context).orElseThrow(() -> notFound(name, context));
   }
 
   /**
-   * The table or view of that name when the caller has the right to it.
+   * Returns the table or view with this name, after checking the caller's privilege.
    *
-   * @throws WeirException TABLE_NOT_FOUND, PERMISSION_DENIED, STATEMENT_NOT_SUPPORTED when it is a
-   *     view and a table is wanted or the other way round
+   * @throws WeirException TABLE_NOT_FOUND, PERMISSION_DENIED, or STATEMENT_NOT_SUPPORTED if the
+   *     relation is not of the expected kind
    */
   public Relation require(
       TableIdentifier name, RelationKind kind, Privilege privilege, QueryContext context) {
@@ -107,13 +109,13 @@ public final class TableAccess {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           identifier(relation) + " is a " + (view ? "view" : "table"),
-          view ? "Name the table that it reads." : "Say TABLE in place of VIEW.");
+          view ? "Specify the table that the view reads." : "Use TABLE instead of VIEW.");
     }
     requirePrivilege(relation, privilege, context.caller());
     return relation;
   }
 
-  /** PERMISSION_DENIED unless the caller may do that to the relation. */
+  /** Throws PERMISSION_DENIED unless the caller has the privilege on the relation. */
   public static void requirePrivilege(Relation relation, Privilege privilege, Caller caller) {
     if (!caller.admin() && !relation.getPolicy().getPrivilegesList().contains(privilege)) {
       throw new WeirException(
@@ -127,13 +129,13 @@ public final class TableAccess {
     }
   }
 
-  /** PERMISSION_DENIED unless the caller may create things in that namespace. */
+  /** Throws PERMISSION_DENIED unless the caller has the CREATE privilege on the namespace. */
   public void requireCreate(Namespace namespace, QueryContext context) {
     Caller caller = context.caller();
     if (caller.admin()) {
       return;
     }
-    // No relation has the empty name, so only grants on namespaces cover it.
+    // No relation has an empty name, so only namespace grants apply to it.
     ResolveRequest request =
         ResolveRequest.newBuilder()
             .setTenant(caller.tenant())
@@ -155,12 +157,12 @@ public final class TableAccess {
     }
   }
 
-  /** PERMISSION_DENIED unless the caller is an administrator. */
+  /** Throws PERMISSION_DENIED unless the caller is an administrator. */
   public static void requireAdmin(Caller caller, String what) {
     if (!caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          what + " is for administrators",
+          what + " is restricted to administrators",
           "Ask an administrator to do it.");
     }
   }
@@ -173,13 +175,13 @@ public final class TableAccess {
             .toList();
     return new WeirException(
         ErrorCode.TABLE_NOT_FOUND,
-        "no table or view " + full + ", or none that you may know of",
+        "the table or view " + full + " does not exist or is not visible to you",
         NearestName.of(full.toString(), names)
             .map(nearest -> "Did you mean " + nearest + "?")
-            .orElse("SHOW TABLES lists what there is."));
+            .orElse("Run SHOW TABLES to list the available tables."));
   }
 
-  /** The exact name of a relation. */
+  /** Returns the exact name of a relation. */
   public static TableIdentifier identifier(Relation relation) {
     return TableIdentifier.of(
         Namespace.of(relation.getName().getNamespaceList().toArray(String[]::new)),

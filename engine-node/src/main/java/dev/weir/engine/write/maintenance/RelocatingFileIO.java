@@ -7,8 +7,9 @@ import org.apache.iceberg.io.InputFile;
 import org.apache.iceberg.io.OutputFile;
 
 /**
- * Read-only access to a table's files by their present or former locations. When a store is moved,
- * metadata files that have left the metadata log are not rewritten and keep the former locations.
+ * Read-only access to a table's files by their current or former locations. When a store is moved,
+ * metadata files that are no longer in the metadata log are not rewritten and still contain the
+ * former locations.
  */
 final class RelocatingFileIO implements FileIO {
   private static final long serialVersionUID = 1L;
@@ -18,7 +19,7 @@ final class RelocatingFileIO implements FileIO {
   private final String location;
 
   /**
-   * @param folder key prefix of the table, ending in a slash
+   * @param folder the table's key prefix, ending in a slash
    */
   RelocatingFileIO(ObjectStore store, String folder) {
     this.io = new ObjectStoreFileIO(store);

@@ -16,24 +16,24 @@ import org.apache.iceberg.util.StructLikeWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which data files are worth being written anew: small ones, those with deleted rows, and those of
- * a former partitioning. Pure.
+ * Selects the data files to compact: small files, files with deletes, and files of an old partition
+ * spec.
  */
 final class SmallFiles {
-  /** The share of the target size from which on a file is left alone. */
+  /** A file of at least this fraction of the target size is not considered small. */
   private static final double LARGE = 0.75;
 
-  /** Stands for all partitions that the table used to have. */
+  /** The grouping key for all files of old partition specs. */
   private static final Object OLD = new Object();
 
   private SmallFiles() {}
 
   /**
-   * Groups of files, each about as much as one file is to be. Those with near keys are together, so
-   * that few files have to be looked at for a key. Files of a table's present partitioning are
-   * grouped with others of their partition.
+   * Groups files into bins of about the target file size. Files with adjacent keys are grouped
+   * together, so that a key lookup touches few files. Files of the current partition spec are
+   * grouped only within their partition.
    *
-   * @param files with their bounds
+   * @param files scan tasks that include column bounds
    */
   static List<List<FileScanTask>> groups(List<FileScanTask> files, TableLayout layout) {
     StructLikeWrapper partitions = StructLikeWrapper.forType(layout.partitioning().partitionType());
@@ -73,12 +73,12 @@ final class SmallFiles {
     return groups;
   }
 
-  /** Whatever its size. */
+  /** Returns whether the file must be rewritten regardless of its size. */
   private static boolean hasToGo(FileScanTask file, TableLayout layout) {
     return !file.deletes().isEmpty() || isOld(file, layout);
   }
 
-  /** Written when the table was partitioned in another way. */
+  /** Returns whether the file was written with an earlier partition spec. */
   private static boolean isOld(FileScanTask file, TableLayout layout) {
     return file.file().specId() != layout.partitioning().specId();
   }
