@@ -43,7 +43,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Dashboards, the rows of their charts, and what their filters may be set to. */
+/** REST endpoint for dashboards, chart data and filter options. */
 @Path("/api/v1/dashboards")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -69,17 +69,17 @@ public class DashboardEndpoint {
     this.thumbnails = thumbnails;
   }
 
-  /** Every dashboard of the tenant, by title. */
+  /** Lists the dashboards that the caller may view, sorted by title. */
   @GET
-  @Operation(operationId = "listDashboards", summary = "Every dashboard, by title")
+  @Operation(operationId = "listDashboards", summary = "Lists dashboards, sorted by title")
   public List<DashboardSummary> list(@Context ContainerRequestContext request) {
     return dashboards.list(Callers.of(request));
   }
 
-  /** One dashboard; the visit is noted. */
+  /** Returns a dashboard and records the visit. */
   @GET
   @Path("/{slug}")
-  @Operation(operationId = "readDashboard", summary = "One dashboard; the visit is noted")
+  @Operation(operationId = "readDashboard", summary = "Returns a dashboard and records the visit")
   public DashboardAnswer read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return Callers.isReconciler(request)
@@ -87,13 +87,17 @@ public class DashboardEndpoint {
         : dashboards.read(Callers.of(request), slug);
   }
 
-  /** Checks and stores a dashboard, or says everything that is wrong and keeps the old one. */
+  /**
+   * Validates and stores a dashboard. If it is invalid, reports all problems and stores nothing.
+   */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}")
   @Operation(
       operationId = "putDashboard",
-      summary = "Checks and stores a dashboard, or lists every problem and keeps the old one")
+      summary =
+          "Validates and stores a dashboard; if it is invalid, lists all problems and "
+              + "stores nothing")
   public DashboardAnswer put(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -107,16 +111,14 @@ public class DashboardEndpoint {
   }
 
   /**
-   * Checks a dashboard as {@link #put} does and stores nothing. A path of its own and no parameter
-   * of that call: a server that does not know it yet refuses, and stores nothing either.
+   * Performs a dry run of {@link #put}. This is a separate path rather than a parameter, so that an
+   * older server rejects the request instead of storing the dashboard.
    */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/check")
-  @Operation(
-      operationId = "checkDashboard",
-      summary = "Checks a dashboard as if it were put, and stores nothing")
-  @APIResponse(responseCode = "204", description = "Nothing is wrong")
+  @Operation(operationId = "checkDashboard", summary = "Validates a dashboard without storing it")
+  @APIResponse(responseCode = "204", description = "The dashboard is valid")
   public void check(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -136,23 +138,25 @@ public class DashboardEndpoint {
     dashboards.delete(Callers.of(request), slug);
   }
 
-  /** Who saved a dashboard and when. */
+  /** Lists the saved versions of a dashboard. */
   @GET
   @Path("/{slug}/versions")
   @Operation(
       operationId = "listDashboardVersions",
-      summary = "Who saved the dashboard and when, the newest first; the last 100 are kept")
+      summary =
+          "Lists the dashboard's versions with author and time, newest first; the last 100 "
+              + "are retained")
   public List<VersionAnswer> versions(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return dashboards.listVersions(Callers.of(request), slug);
   }
 
-  /** A dashboard as it was saved. Storing it again restores it. */
+  /** Returns a saved version of a dashboard. Storing it again restores that version. */
   @GET
   @Path("/{slug}/versions/{version}")
   @Operation(
       operationId = "readDashboardVersion",
-      summary = "The dashboard as it was saved; put it to restore it")
+      summary = "Returns a saved version of the dashboard; PUT it to restore that version")
   @APIResponse(
       responseCode = "200",
       description = "The Dashboard resource",
@@ -164,21 +168,23 @@ public class DashboardEndpoint {
     return dashboards.readVersion(Callers.of(request), slug, version);
   }
 
-  /** A small picture of a dashboard. */
+  /** Returns a dashboard's thumbnail. */
   @GET
   @Path("/{slug}/thumbnail")
   @Produces("image/png")
   @Operation(
       operationId = "readThumbnail",
-      summary = "A small picture of the dashboard, for those who may see all rows of its tables")
+      summary = "Returns the dashboard's thumbnail; requires unrestricted access to its tables")
   @APIResponse(
       responseCode = "200",
-      description = "The picture",
+      description = "The thumbnail image",
       content =
           @Content(
               mediaType = "image/png",
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  @APIResponse(responseCode = "204", description = "There is none, or none yet")
+  @APIResponse(
+      responseCode = "204",
+      description = "The thumbnail is not rendered yet or is not available to the caller")
   public Response thumbnail(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return thumbnails
@@ -189,14 +195,16 @@ public class DashboardEndpoint {
         .build();
   }
 
-  /** Makes a token with which other sites show a dashboard. */
+  /** Creates a guest token for embedding a dashboard. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/guests")
   @Operation(
       operationId = "addGuest",
-      summary = "Makes a token with which a page of another site shows the dashboard",
-      description = "It lets nobody do anything else, and shows the rows that the role may see.")
+      summary = "Creates a guest token for embedding the dashboard in another site",
+      description =
+          "The token grants read access to this dashboard only, with the privileges of the "
+              + "given role.")
   public GuestAnswer addGuest(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -204,10 +212,12 @@ public class DashboardEndpoint {
     return guests.add(Callers.of(request), slug, guest);
   }
 
-  /** The guest tokens of a dashboard. */
+  /** Lists the guest tokens of a dashboard. */
   @GET
   @Path("/{slug}/guests")
-  @Operation(operationId = "listGuests", summary = "The unexpired guest tokens of the dashboard")
+  @Operation(
+      operationId = "listGuests",
+      summary = "Lists the unexpired guest tokens of the dashboard")
   public List<GuestEntry> listGuests(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return guests.list(Callers.of(request), slug);
@@ -224,27 +234,25 @@ public class DashboardEndpoint {
     guests.remove(Callers.of(request), slug, id);
   }
 
-  /** Ends every token with which other sites show a dashboard. */
+  /** Revokes all guest tokens of a dashboard. */
   @DELETE
   @Path("/{slug}/guests")
-  @Operation(
-      operationId = "removeGuests",
-      summary = "Ends every token with which other sites show the dashboard")
+  @Operation(operationId = "removeGuests", summary = "Revokes all guest tokens of the dashboard")
   public void removeGuests(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     guests.removeAll(Callers.of(request), slug);
   }
 
-  /** The rows of a chart under the filters of the request. */
+  /** Returns a chart's rows with the request's filters applied. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/charts/{chart}/data")
   @Operation(
       operationId = "readChartData",
-      summary = "The rows of a chart; the header X-Weir-Cache says hit or miss")
+      summary = "Returns the rows of a chart; the X-Weir-Cache header is hit or miss")
   @APIResponse(
       responseCode = "200",
-      description = "The rows",
+      description = "The chart's rows",
       content = @Content(schema = @Schema(implementation = RowsAnswer.class)))
   public Response chartData(
       @Context ContainerRequestContext request,
@@ -254,19 +262,16 @@ public class DashboardEndpoint {
     return RowsResponse.of(charts.read(Callers.of(request), slug, chart, body));
   }
 
-  /**
-   * The rows that a chart of a dashboard would have if it were stored, for those who want to know
-   * before.
-   */
+  /** Returns the rows of a chart in an unsaved dashboard. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/charts/{chart}/preview")
   @Operation(
       operationId = "previewChart",
-      summary = "The rows that a chart would have if the dashboard of the request were stored")
+      summary = "Returns the rows of a chart in the unsaved dashboard given in the request")
   @APIResponse(
       responseCode = "200",
-      description = "The rows",
+      description = "The chart's rows",
       content = @Content(schema = @Schema(implementation = RowsAnswer.class)))
   public Response preview(
       @Context ContainerRequestContext request,
@@ -280,10 +285,12 @@ public class DashboardEndpoint {
     return RowsResponse.of(charts.preview(Callers.of(request), slug, resource, chart));
   }
 
-  /** What a filter may be set to. */
+  /** Returns the selectable values or range of a filter. */
   @GET
   @Path("/{slug}/filters/{filter}/options")
-  @Operation(operationId = "readFilterOptions", summary = "What a filter may be set to")
+  @Operation(
+      operationId = "readFilterOptions",
+      summary = "Returns the selectable values or range of a filter")
   public FilterOptions filterOptions(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,

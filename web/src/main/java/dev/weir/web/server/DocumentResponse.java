@@ -6,11 +6,11 @@ import jakarta.ws.rs.core.Response;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** A document as a download. */
+/** Builds the HTTP response that downloads a document. */
 final class DocumentResponse {
   private DocumentResponse() {}
 
-  /** The name is given in ASCII and, where that loses characters, in UTF-8 too (RFC 6266). */
+  /** Sends the file name in ASCII, and also in UTF-8 if ASCII loses characters (RFC 6266). */
   static Response of(Document document) {
     String ascii = document.name().replaceAll("[^\\w.-]", "_");
     String unicode =

@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP answer for a failure. */
+/** Builds the HTTP response for an error. */
 final class ErrorResponses {
   private ErrorResponses() {}
 

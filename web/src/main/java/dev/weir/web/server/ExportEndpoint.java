@@ -30,7 +30,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Whole results as files. */
+/** REST endpoint for exporting complete query results as files. */
 @Path("/api/v1/exports")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -43,32 +43,33 @@ public class ExportEndpoint {
     this.exports = exports;
   }
 
-  /** Has a worker write the whole result of a query as a file. */
+  /** Submits a job that writes the complete result of a query to a file. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "exportQuery",
-      summary = "Has the whole result of a query written as a CSV, Excel or Parquet file",
+      summary = "Exports the complete result of a query to a CSV, Excel or Parquet file",
       description =
-          "The answer is a job. When it has SUCCEEDED, GET /api/v1/exports/ID/file gives the file,"
-              + " until the time that the job's 'file' says.")
+          "Returns a job. Once the job has SUCCEEDED, download the file with GET "
+              + "/api/v1/exports/ID/file before the expiration time in the job's 'file' "
+              + "field.")
   @APIResponse(
       responseCode = "202",
-      description = "The job",
+      description = "The export job",
       content = @Content(schema = @Schema(implementation = JobAnswer.class)))
   public Response submit(
       @Context ContainerRequestContext request, @RequestBody(required = true) ExportRequest body) {
     return Response.accepted(exports.submit(Callers.of(request), body)).build();
   }
 
-  /** The file of an export. */
+  /** Downloads the file of an export. */
   @GET
   @Path("/{id}/file")
   @Produces(MediaType.WILDCARD)
-  @Operation(operationId = "downloadExport", summary = "The file of an export that has succeeded")
+  @Operation(operationId = "downloadExport", summary = "Downloads the file of a successful export")
   @APIResponse(
       responseCode = "200",
-      description = "The file",
+      description = "The exported file",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_OCTET_STREAM,

@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The home page, favourites and the palette's search. */
+/** REST endpoint for the home page, favorites and command palette search. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -41,10 +41,12 @@ public class HomeEndpoint {
     this.search = search;
   }
 
-  /** What the caller opened, starred, and what needs them. */
+  /** Returns the caller's recent objects, favorites and attention items. */
   @GET
   @Path("/home")
-  @Operation(operationId = "readHome", summary = "Recent, favourites and what needs you")
+  @Operation(
+      operationId = "readHome",
+      summary = "Returns your recent objects, favorites and items that need attention")
   public HomeAnswer readHome(@Context ContainerRequestContext request) {
     return home.read(Callers.of(request));
   }
@@ -61,10 +63,10 @@ public class HomeEndpoint {
     home.addFavourite(Callers.of(request), kind, slug);
   }
 
-  /** Takes the star away; nothing happens when there is none. */
+  /** Unstars an object. Does nothing if it is not starred. */
   @DELETE
   @Path("/favourites/{kind}/{slug}")
-  @Operation(operationId = "removeFavourite", summary = "Takes the star away")
+  @Operation(operationId = "removeFavourite", summary = "Unstars an object")
   public void removeFavourite(
       @Context ContainerRequestContext request,
       @Parameter(schema = @Schema(implementation = ContentKind.class)) @PathParam("kind")
@@ -73,14 +75,14 @@ public class HomeEndpoint {
     home.removeFavourite(Callers.of(request), kind, slug);
   }
 
-  /** What has the words, in its name before what has them in its text. */
+  /** Searches all visible objects, ranking name matches before body matches. */
   @GET
   @Path("/search")
   @Operation(
       operationId = "search",
       summary =
-          "Dashboards, notebooks, their charts and cells, tables, columns and people; '@ana' before"
-              + " the words looks only through what Ana made")
+          "Searches dashboards, notebooks, charts, cells, tables, columns and users; a "
+              + "prefix such as '@ana' restricts results to that user's objects")
   public List<SearchHit> search(
       @Context ContainerRequestContext request,
       @QueryParam("q") @DefaultValue("") String text,
@@ -88,12 +90,12 @@ public class HomeEndpoint {
     return search.search(Callers.of(request), text, limit);
   }
 
-  /** Writes the search index anew; searches find what was there until it is complete. */
+  /** Rebuilds the search index. Searches use the old entries until it completes. */
   @POST
   @Path("/search/rebuild")
   @Operation(
       operationId = "rebuildSearch",
-      summary = "Writes the search index anew, for administrators")
+      summary = "Rebuilds the search index; administrators only")
   public SearchRebuild rebuildSearch(@Context ContainerRequestContext request) {
     return search.rebuild(Callers.of(request));
   }

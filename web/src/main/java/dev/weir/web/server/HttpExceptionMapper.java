@@ -14,8 +14,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
 /**
- * Answers what the HTTP layer refuses by itself as {@code ErrorBody}, with the HTTP status it
- * chose.
+ * Converts errors raised by the HTTP layer to an {@code ErrorBody}, preserving their HTTP status.
  */
 @Provider
 public class HttpExceptionMapper implements ExceptionMapper<WebApplicationException> {
@@ -45,12 +44,12 @@ public class HttpExceptionMapper implements ExceptionMapper<WebApplicationExcept
         .build();
   }
 
-  /** The HTTP layer takes a parameter that it cannot convert for a path that is not there. */
+  /** Creates a BAD_REQUEST error, because JAX-RS would report an unparsable parameter as 404. */
   private static WeirException notANumber(NumberFormatException malformed) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "A parameter of the call is not the number that is expected.",
-        "GET /api/v1/openapi describes every parameter.",
+        "A request parameter is not a valid number.",
+        "See GET /api/v1/openapi for the parameter types.",
         malformed);
   }
 
@@ -60,27 +59,27 @@ public class HttpExceptionMapper implements ExceptionMapper<WebApplicationExcept
       case 404 ->
           new WeirException(
               ErrorCode.RESOURCE_NOT_FOUND,
-              "There is nothing at " + path + ".",
-              "GET /api/v1/openapi lists every call.");
+              "There is no endpoint at " + path + ".",
+              "See GET /api/v1/openapi for the available endpoints.");
       case 405 ->
           new WeirException(
               ErrorCode.BAD_REQUEST,
-              path + " does not take this method.",
-              "GET /api/v1/openapi lists every call.");
+              path + " does not support this HTTP method.",
+              "See GET /api/v1/openapi for the available endpoints.");
       case 406 ->
           new WeirException(
               ErrorCode.BAD_REQUEST,
-              path + " has no answer of the type that the header Accept asks for.",
+              path + " cannot produce the media type in the Accept header.",
               "Send 'Accept: application/json'.");
       case 415 ->
           new WeirException(
               ErrorCode.BAD_REQUEST,
-              path + " does not take a body of this type.",
+              path + " does not accept a request body of this media type.",
               "Send 'Content-Type: application/json'.");
       default ->
           new WeirException(
               status < 500 ? ErrorCode.BAD_REQUEST : ErrorCode.INTERNAL,
-              "The request cannot be answered (HTTP " + status + ").",
+              "The request failed with HTTP status " + status + ".",
               null);
     };
   }

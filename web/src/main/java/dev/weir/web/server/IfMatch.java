@@ -5,14 +5,16 @@ import dev.weir.contracts.error.WeirException;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The version that a writer has seen, as the header {@code If-Match} carries it. */
+/** Parses the expected version from an {@code If-Match} header. */
 final class IfMatch {
   private IfMatch() {}
 
   /**
+   * Parses the header.
+   *
    * @param header null, {@code *}, or a version with or without quotes
-   * @return empty when any version will do
-   * @throws WeirException BAD_REQUEST when it is something else
+   * @return the version, or empty if any version is acceptable
+   * @throws WeirException BAD_REQUEST if the header is malformed
    */
   static OptionalLong parse(@Nullable String header) {
     if (header == null || header.isBlank() || header.trim().equals("*")) {
@@ -27,8 +29,8 @@ final class IfMatch {
     } catch (NumberFormatException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The header If-Match is not a version: " + header,
-          "Send the 'version' of the answer that you have read, or leave the header out.",
+          "The If-Match header is not a valid version: " + header,
+          "Send the 'version' from the response that you read, or omit the header.",
           e);
     }
   }

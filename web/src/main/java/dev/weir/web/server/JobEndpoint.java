@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs: what goes on without whoever asked for it. */
+/** REST endpoint for background jobs. */
 @Path("/api/v1/jobs")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -39,11 +39,11 @@ public class JobEndpoint {
     this.jobs = jobs;
   }
 
-  /** The caller's jobs, newest first; everybody's for an administrator. */
+  /** Lists the caller's jobs, or all jobs for an administrator, newest first. */
   @GET
   @Operation(
       operationId = "listJobs",
-      summary = "The caller's jobs, newest first; everybody's for an administrator",
+      summary = "Lists your jobs, newest first; administrators see all jobs",
       description = "'state' is QUEUED, RUNNING, SUCCEEDED, FAILED or CANCELLED.")
   public List<JobAnswer> list(
       @Context ContainerRequestContext request,
@@ -51,7 +51,9 @@ public class JobEndpoint {
       @QueryParam("limit") @DefaultValue("100") int limit) {
     if (limit < 1 || limit > LISTED_MAX) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "'limit' is " + limit + ".", "It can be 1 to " + LISTED_MAX + ".");
+          ErrorCode.BAD_REQUEST,
+          "'limit' is out of range: " + limit + ".",
+          "Use a number from 1 to " + LISTED_MAX + ".");
     }
     return jobs.list(Callers.of(request), state(state), limit);
   }
@@ -67,32 +69,32 @@ public class JobEndpoint {
             () ->
                 new WeirException(
                     ErrorCode.BAD_REQUEST,
-                    "'state' is no state of a job.",
-                    "It can be one of " + Arrays.toString(JobState.values()) + "."));
+                    "'state' is not a valid job state.",
+                    "Use one of " + Arrays.toString(JobState.values()) + "."));
   }
 
-  /** One job. */
+  /** Returns the current status of a job. */
   @GET
   @Path("/{id}")
-  @Operation(operationId = "readJob", summary = "One job as it is now")
+  @Operation(operationId = "readJob", summary = "Returns the current status of a job")
   public JobAnswer read(@Context ContainerRequestContext request, @PathParam("id") String id) {
     return jobs.read(Callers.of(request), id);
   }
 
-  /** Asks a job to stop, and does not wait. */
+  /** Requests cancellation of a job without waiting for it to stop. */
   @DELETE
   @Path("/{id}")
-  @Operation(operationId = "cancelJob", summary = "Asks a job to stop, and does not wait")
+  @Operation(
+      operationId = "cancelJob",
+      summary = "Requests cancellation of a job without waiting for it to stop")
   public JobAnswer cancel(@Context ContainerRequestContext request, @PathParam("id") String id) {
     return jobs.cancel(Callers.of(request), id);
   }
 
-  /** Has a job that failed or was cancelled done again. */
+  /** Retries a failed or cancelled job. */
   @POST
   @Path("/{id}/retry")
-  @Operation(
-      operationId = "retryJob",
-      summary = "Has a job that failed or was cancelled done again")
+  @Operation(operationId = "retryJob", summary = "Retries a failed or cancelled job")
   public JobAnswer retry(@Context ContainerRequestContext request, @PathParam("id") String id) {
     return jobs.retry(Callers.of(request), id);
   }

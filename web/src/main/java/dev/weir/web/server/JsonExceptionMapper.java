@@ -5,7 +5,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
-/** Answers a body that cannot be read as BAD_REQUEST with the place. */
+/** Maps an unparsable request body to BAD_REQUEST with the error's position. */
 @Provider
 public class JsonExceptionMapper implements ExceptionMapper<JsonProcessingException> {
   @Override

@@ -11,7 +11,10 @@ import dev.weir.crds.validation.Suggestion;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong in a JSON body, with its place. Values of the body are not repeated. */
+/**
+ * Describes an error in a JSON request body with its position, without echoing values from the
+ * body.
+ */
 final class JsonFailures {
   private JsonFailures() {}
 
@@ -19,28 +22,28 @@ final class JsonFailures {
     if (failure instanceof UnrecognizedPropertyException unknown) {
       return new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The body has an unknown field '" + path(unknown) + "'.",
+          "The request body has an unknown field '" + path(unknown) + "'.",
           Suggestion.hint(
                   unknown.getPropertyName(),
                   unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList())
-              .orElse("Known are " + unknown.getKnownPropertyIds() + "."),
+              .orElse("Valid fields are " + unknown.getKnownPropertyIds() + "."),
           position(failure),
           failure);
     }
     if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
       return new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The field '" + path(mapping) + "' of the body has the wrong type.",
-          "GET /api/v1/openapi describes every body.",
+          "The field '" + path(mapping) + "' of the request body has the wrong type.",
+          "See GET /api/v1/openapi for the request schema.",
           position(failure),
           failure);
     }
     return new WeirException(
         ErrorCode.BAD_REQUEST,
         failure instanceof JsonMappingException
-            ? "The body is JSON of the wrong shape."
-            : "The body is not JSON.",
-        "GET /api/v1/openapi describes every body.",
+            ? "The request body does not have the expected JSON structure."
+            : "The request body is not valid JSON.",
+        "See GET /api/v1/openapi for the request schema.",
         position(failure),
         failure);
   }

@@ -6,7 +6,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
 /**
- * As {@link JsonExceptionMapper}, for the failures that the framework has a mapper of its own for.
+ * Like {@link JsonExceptionMapper}, but overrides Quarkus's built-in mapper for mismatched input.
  */
 @Provider
 public class JsonShapeExceptionMapper implements ExceptionMapper<MismatchedInputException> {

@@ -10,14 +10,19 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.jspecify.annotations.Nullable;
 
-/** What the types of Java cannot say of texts and values in the API, said in its document. */
+/**
+ * Adds enumerations and scalar type constraints to the OpenAPI document that the Java types cannot
+ * express.
+ */
 final class KnownValues {
   private static final List<SchemaType> SCALAR =
       List.of(SchemaType.STRING, SchemaType.NUMBER, SchemaType.BOOLEAN, SchemaType.NULL);
 
   private KnownValues() {}
 
-  /** Narrows what is there of {@code schemas}: a part alone does not have all of them. */
+  /**
+   * Constrains the schemas that are present. A build with a single component lacks some of them.
+   */
   static void addTo(Map<String, Schema> schemas) {
     Schema code = find(schemas, "Detail", "code");
     if (code != null) {

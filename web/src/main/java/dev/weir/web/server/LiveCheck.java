@@ -21,15 +21,15 @@ import jakarta.inject.Singleton;
 import java.util.function.Supplier;
 
 /**
- * Finds out who opens a live socket while it still is a plain request, so that a refusal is a plain
- * answer: by bearer token, or by the cookie of a browser whose page is this server's.
+ * Authenticates a WebSocket handshake by bearer token or same-origin session cookie. It runs before
+ * the upgrade, so that a rejection is an ordinary HTTP response.
  */
 @Singleton
 public class LiveCheck implements HttpUpgradeCheck {
-  /** Where the socket finds its client. */
+  /** User data key under which the connection finds its client. */
   static final TypedKey<LiveClient> CLIENT = new TypedKey<>("weir.client");
 
-  // Checks are made while the app is still being put together; the parts start later.
+  // Resolved lazily because upgrade checks are created before the components start.
   private final Instance<Authenticator> authenticator;
   private final Instance<SessionService> sessions;
   private final Instance<LiveSeats> seats;
@@ -50,7 +50,7 @@ public class LiveCheck implements HttpUpgradeCheck {
   public Uni<CheckResult> perform(HttpUpgradeContext upgrade) {
     HttpServerRequest request = upgrade.httpRequest();
     Context here = Vertx.currentContext();
-    // Nothing of the request may be read before it is known what becomes of it.
+    // Stop reading from the connection until the upgrade is accepted or rejected.
     request.pause();
     return Uni.createFrom()
         .item(() -> admit(request))
@@ -72,7 +72,7 @@ public class LiveCheck implements HttpUpgradeCheck {
     return new LiveClient(caller, identity, config.get().messagesWaitingMax());
   }
 
-  /** What finds out who asks, now and with every message. */
+  /** Returns a function that authenticates the caller, both now and on every message. */
   private Supplier<Caller> identity(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.AUTHORIZATION);
     if (header != null) {
@@ -89,7 +89,7 @@ public class LiveCheck implements HttpUpgradeCheck {
     return () -> sessions.get().find(value);
   }
 
-  /** Whether the browser speaks TLS: to this process, or to the proxy in front of it. */
+  /** Returns whether the browser connected with TLS, either directly or through a proxy. */
   private static boolean isSecure(HttpServerRequest request) {
     return request.isSSL() || "https".equalsIgnoreCase(request.getHeader("X-Forwarded-Proto"));
   }

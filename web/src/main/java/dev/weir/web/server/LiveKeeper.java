@@ -15,18 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after live sockets that are silent: asks for a sign of life, closes those that give none,
- * and all of them when the server stops.
+ * Pings idle WebSocket connections, closes those that do not respond, and closes all connections on
+ * shutdown.
  */
 @Singleton
 public class LiveKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(LiveKeeper.class);
   private static final int GOING_AWAY = 1001;
 
-  /** A dead socket is one that was silent for so many intervals, and was pinged in between. */
+  /** Number of ping intervals without any message after which a connection is considered dead. */
   private static final int DEAD_AFTER = 3;
 
-  /** Others wait for requests to end. */
+  /** Runs before the other shutdown observers, which wait for requests to finish. */
   private static final int FIRST = 1;
 
   private static final Buffer NOTHING = Buffer.buffer();
@@ -43,7 +43,7 @@ public class LiveKeeper {
     vertx.setPeriodic(pingEveryMillis, timer -> look());
   }
 
-  /** Before the doors are closed, which would cut the line without a word. */
+  /** Sends close frames before the HTTP server shuts down and drops the connections. */
   void stop(@Observes @Priority(FIRST) ShutdownDelayInitiatedEvent event) {
     sockets.forEach(socket -> LiveLine.close(socket, GOING_AWAY, "Weir is stopping"));
   }
@@ -53,7 +53,7 @@ public class LiveKeeper {
       LiveClient client = socket.userData().get(LiveCheck.CLIENT);
       long silent = client.silentMillis();
       if (silent > DEAD_AFTER * pingEveryMillis) {
-        LiveLine.close(socket, GOING_AWAY, "no sign of life");
+        LiveLine.close(socket, GOING_AWAY, "ping timeout");
       } else if (silent >= pingEveryMillis) {
         ping(socket);
       }
@@ -70,6 +70,6 @@ public class LiveKeeper {
                 LOG.atDebug()
                     .addKeyValue("socket", socket.id())
                     .setCause(gone)
-                    .log("ping not sent"));
+                    .log("failed to send WebSocket ping"));
   }
 }

@@ -6,25 +6,34 @@ import io.smallrye.mutiny.Uni;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sending and closing, when the other end may be gone at any moment, which is nobody's failure. */
+/**
+ * Sends on and closes WebSocket connections. The peer may disconnect at any time, so failures are
+ * only logged at debug level.
+ */
 final class LiveLine {
   private static final Logger LOG = LoggerFactory.getLogger(LiveLine.class);
 
   private LiveLine() {}
 
-  /** Sends a message and waits until it is on its way: a client that does not read waits, too. */
+  /**
+   * Sends a message and waits until it is written, which applies backpressure to a client that does
+   * not read.
+   */
   static void send(WebSocketConnection socket, String message) {
     try {
       socket.sendTextAndAwait(message);
     } catch (RuntimeException gone) {
-      LOG.atDebug().addKeyValue("socket", socket.id()).setCause(gone).log("message not sent");
+      LOG.atDebug()
+          .addKeyValue("socket", socket.id())
+          .setCause(gone)
+          .log("failed to send WebSocket message");
     }
   }
 
   /**
    * Sends a message without waiting.
    *
-   * @param after runs when it is on its way, or lost
+   * @param after runs when the message is written or fails
    */
   static void push(WebSocketConnection socket, Uni<Void> sending, Runnable after) {
     sending
@@ -37,10 +46,10 @@ final class LiveLine {
                 LOG.atDebug()
                     .addKeyValue("socket", socket.id())
                     .setCause(gone)
-                    .log("message not sent"));
+                    .log("failed to send WebSocket message"));
   }
 
-  /** Begins to close, unless it is closed already. */
+  /** Starts closing the connection unless it is already closed. */
   static void close(WebSocketConnection socket, int code, String reason) {
     if (socket.isOpen()) {
       socket
@@ -52,7 +61,7 @@ final class LiveLine {
                   LOG.atDebug()
                       .addKeyValue("socket", socket.id())
                       .setCause(gone)
-                      .log("socket not closed"));
+                      .log("failed to close WebSocket connection"));
     }
   }
 }

@@ -12,12 +12,12 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
-/** Answers requests for a live socket that do not become one as every door of Weir does. */
+/** Returns Weir's standard JSON error response for WebSocket handshakes that are rejected. */
 @Singleton
 public class LiveRoutes {
   static final String PATH = "/api/v1/live";
 
-  // Before the routes of the framework.
+  // Runs before the framework's routes.
   private static final int ORDER = -5_000;
 
   private final ObjectMapper json;
@@ -36,7 +36,9 @@ public class LiveRoutes {
     } else {
       context.fail(
           new WeirException(
-              ErrorCode.BAD_REQUEST, PATH + " takes WebSockets only.", "Open ws://…" + PATH + "."));
+              ErrorCode.BAD_REQUEST,
+              PATH + " accepts only WebSocket connections.",
+              "Connect with a WebSocket client to ws://…" + PATH + "."));
     }
   }
 
@@ -54,7 +56,7 @@ public class LiveRoutes {
           .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
           .end(body);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("every failure can be written", e);
+      throw new IllegalStateException("failed to serialize the error response", e);
     }
   }
 }

@@ -31,14 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The live socket. Everything is taken off the event loop at once and put into the client's own
- * bounded queue: the framework's queue has no end, and one client must not fill the memory.
+ * The WebSocket endpoint. Messages are moved immediately from the event loop to the client's
+ * bounded queue, because the framework's queue is unbounded and one client could exhaust memory.
  */
 @WebSocket(path = LiveRoutes.PATH, inboundProcessingMode = InboundProcessingMode.CONCURRENT)
 public class LiveSocket {
   private static final Logger LOG = LoggerFactory.getLogger(LiveSocket.class);
 
-  /** Codes of RFC 6455, section 7.4.1, and of its registry. */
+  /** Close codes from RFC 6455, section 7.4.1, and the IANA registry. */
   private static final int POLICY_VIOLATION = 1008;
 
   private static final int TRY_AGAIN_LATER = 1013;
@@ -46,10 +46,10 @@ public class LiveSocket {
   private static final int TOO_LARGE = 1009;
   private static final int DEFECT = 1011;
 
-  /** Of a message that is a text. Only edits of notebooks are larger. */
+  /** Maximum length of a text message. Only binary notebook edits may be larger. */
   private static final int LETTERS_MAX = 16_384;
 
-  /** The notebook that a client has open. */
+  /** User data key for the client's session in the notebook that it has joined. */
   private static final TypedKey<Visit> VISIT = new TypedKey<>("weir.visit");
 
   private final LiveSeats seats;
@@ -67,10 +67,10 @@ public class LiveSocket {
     enqueue(
         socket,
         () -> {
-          // Others may have been faster since the check.
+          // Check the limits again: other connections may have opened since the handshake.
           seats.take(socket.id(), client.caller());
           if (socket.isClosed()) {
-            // Closed meanwhile, so that nobody else gives the seat back.
+            // The close handler may already have run, so release the slot here.
             seats.leave(socket.id());
           }
           return LiveMessages.hello(client.caller());
@@ -120,15 +120,18 @@ public class LiveSocket {
     leave(socket);
   }
 
-  /** What the protocol does not allow, a message that is too large, a broken connection. */
+  /** Closes the connection after a protocol violation, an oversized message or a network error. */
   @OnError
   @NonBlocking
   void failed(Throwable failure, WebSocketConnection socket) {
-    LOG.atDebug().addKeyValue("socket", socket.id()).setCause(failure).log("live socket failed");
+    LOG.atDebug()
+        .addKeyValue("socket", socket.id())
+        .setCause(failure)
+        .log("WebSocket connection failed");
     int code =
         switch (failure) {
           case CorruptedWebSocketFrameException frame -> frame.closeStatus().code();
-          // The framework's type for a message of several frames that together are too large.
+          // The framework throws this when a fragmented message exceeds the size limit.
           case IllegalStateException message -> TOO_LARGE;
           default -> PROTOCOL_ERROR;
         };
@@ -146,7 +149,7 @@ public class LiveSocket {
                 new SocketVisitor(socket, caller, client(socket)::recheck), join.notebook());
         socket.userData().put(VISIT, visit);
         if (socket.isClosed()) {
-          // Closed meanwhile, so that nobody else ends the visit.
+          // The close handler may already have run, so leave the notebook here.
           leave(socket);
         }
         yield null;
@@ -183,11 +186,13 @@ public class LiveSocket {
   }
 
   private static void tooMany(WebSocketConnection socket) {
-    LiveLine.close(socket, POLICY_VIOLATION, "too many messages wait for their answers");
+    LiveLine.close(socket, POLICY_VIOLATION, "too many pending messages");
   }
 
   /**
-   * @param work answers with a message, or null
+   * Runs a task and sends its response or error.
+   *
+   * @param work returns the response message, or null for none
    */
   private static void run(WebSocketConnection socket, Supplier<@Nullable String> work) {
     try {
@@ -203,7 +208,10 @@ public class LiveSocket {
         default -> {}
       }
     } catch (RuntimeException defect) {
-      LOG.atError().addKeyValue("socket", socket.id()).setCause(defect).log("message not answered");
+      LOG.atError()
+          .addKeyValue("socket", socket.id())
+          .setCause(defect)
+          .log("failed to handle WebSocket message");
       LiveLine.close(socket, DEFECT, ErrorCode.INTERNAL.name());
     }
   }

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** What people say about the cells of notebooks. */
+/** REST endpoint for comments on notebook cells. */
 @Path("/api/v1/notebooks/{slug}")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -38,25 +38,25 @@ public class NotebookCommentEndpoint {
     this.comments = comments;
   }
 
-  /** All comments. */
+  /** Lists all comments of a notebook. */
   @GET
   @Path("/comments")
   @Operation(
       operationId = "listNotebookComments",
-      summary = "What people say about the cells of the notebook, the oldest first")
+      summary = "Lists the comments on the notebook's cells, oldest first")
   public List<CommentAnswer> list(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return comments.list(Callers.of(request), slug);
   }
 
-  /** Says something. */
+  /** Adds a comment or a reply. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/comments")
   @Operation(
       operationId = "addNotebookComment",
-      summary = "Comments on a cell, or answers a thread, which is open again then",
-      description = "Who may read the notebook may comment on it. '@ana' asks Ana to look.")
+      summary = "Comments on a cell, or replies to a thread and reopens it",
+      description = "Any user who may view the notebook may comment. '@ana' mentions the user ana.")
   public CommentAnswer add(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -64,13 +64,13 @@ public class NotebookCommentEndpoint {
     return comments.add(Callers.of(request), slug, comment);
   }
 
-  /** Settles a thread. */
+  /** Resolves or reopens a thread. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/comments/{id}/resolved")
   @Operation(
       operationId = "resolveNotebookComment",
-      summary = "Settles the thread that the comment began, or opens it again")
+      summary = "Resolves or reopens the thread that starts with this comment")
   public void resolve(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -84,7 +84,7 @@ public class NotebookCommentEndpoint {
   @Path("/comments/{id}")
   @Operation(
       operationId = "deleteNotebookComment",
-      summary = "Deletes a comment; with the first of a thread the whole of it")
+      summary = "Deletes a comment; deleting a thread's first comment deletes the whole thread")
   public void delete(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -92,12 +92,12 @@ public class NotebookCommentEndpoint {
     comments.delete(Callers.of(request), slug, id);
   }
 
-  /** Who can be asked to look. */
+  /** Lists the users who can be mentioned. */
   @GET
   @Path("/people")
   @Operation(
       operationId = "findNotebookPeople",
-      summary = "Who may see the notebook and can be asked to look, by a part of their name")
+      summary = "Finds users who may view the notebook and can be mentioned, by part of their name")
   public List<PersonAnswer> people(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,

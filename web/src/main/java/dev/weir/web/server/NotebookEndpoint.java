@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Notebooks, their cells and results. */
+/** REST endpoint for notebooks, their cells and results. */
 @Path("/api/v1/notebooks")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -47,17 +47,17 @@ public class NotebookEndpoint {
     this.notebooks = notebooks;
   }
 
-  /** Every notebook of the tenant, by title. */
+  /** Lists the notebooks that the caller may view, sorted by title. */
   @GET
-  @Operation(operationId = "listNotebooks", summary = "Every notebook, by title")
+  @Operation(operationId = "listNotebooks", summary = "Lists notebooks, sorted by title")
   public List<NotebookSummary> list(@Context ContainerRequestContext request) {
     return notebooks.list(Callers.of(request));
   }
 
-  /** One notebook; the visit is noted. */
+  /** Returns a notebook and records the visit. */
   @GET
   @Path("/{slug}")
-  @Operation(operationId = "readNotebook", summary = "One notebook; the visit is noted")
+  @Operation(operationId = "readNotebook", summary = "Returns a notebook and records the visit")
   public NotebookAnswer read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return Callers.isReconciler(request)
@@ -65,24 +65,26 @@ public class NotebookEndpoint {
         : notebooks.read(Callers.of(request), slug);
   }
 
-  /** The last time that a notebook ran by itself, with its results. */
+  /** Returns a notebook's last scheduled or triggered run, with its results. */
   @GET
   @Path("/{slug}/run")
   @Operation(
       operationId = "readNotebookRun",
-      summary = "The last time that a notebook ran by itself, with the results that you may see")
+      summary =
+          "Returns the notebook's last scheduled or triggered run, with the results that "
+              + "you may see")
   public NotebookRunAnswer readRun(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return notebooks.readRun(Callers.of(request), slug);
   }
 
-  /** The last result of each cell, whoever ran it. */
+  /** Returns the latest result of each cell, regardless of which user ran it. */
   @GET
   @Path("/{slug}/results")
   @Operation(
       operationId = "readNotebookResults",
-      summary = "The last result of each cell, of those that you may see",
-      description = "With 'cell' only that one's, as somebody ran it.")
+      summary = "Returns the latest result of each cell that you may see",
+      description = "With 'cell', returns only the result of that cell's last individual run.")
   public List<CellRun> readResults(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -90,29 +92,28 @@ public class NotebookEndpoint {
     return notebooks.readResults(Callers.of(request), slug, cell);
   }
 
-  /** The caller's cells that workers run. */
+  /** Lists the caller's background cells. */
   @GET
   @Path("/{slug}/background")
   @Operation(
       operationId = "listBackgroundCells",
-      summary =
-          "The cells that you run in the background and that have not succeeded, newest first")
+      summary = "Lists your queued, running and failed background cells, newest first")
   public List<CellProgress> listInBackground(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return notebooks.listInBackground(Callers.of(request), slug);
   }
 
-  /** Runs one cell of the notebook that the request has. */
+  /** Runs one cell of the notebook in the request body. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/cells/{cell}/run")
   @Operation(
       operationId = "runNotebookCell",
-      summary = "Runs one query cell of the notebook that you send, saved or not",
+      summary = "Runs one query cell of the notebook in the request, which need not be saved",
       description =
-          "The defaults of its parameters are their values. The query is followed, read and"
-              + " cancelled as every query. With 'background' it is a job, which goes on when the"
-              + " server restarts and may take up to a day.")
+          "Parameter defaults are used as parameter values. Follow, read and cancel the"
+              + " query like any other query. With 'background', it runs as a job that "
+              + "survives server restarts and may take up to a day.")
   public StartedCell run(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -121,19 +122,22 @@ public class NotebookEndpoint {
       @RequestBody(
               required = true,
               description =
-                  "The Notebook resource; cells that the query does not need may be left out",
+                  "The Notebook resource; cells that the query does not reference may "
+                      + "be omitted",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Notebook")))
           String resource) {
     return notebooks.run(Callers.of(request), slug, cell, resource, background);
   }
 
-  /** Checks and stores a notebook, or says everything that is wrong and keeps the old one. */
+  /** Validates and stores a notebook. If it is invalid, reports all problems and stores nothing. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}")
   @Operation(
       operationId = "putNotebook",
-      summary = "Checks and stores a notebook, or lists every problem and keeps the old one")
+      summary =
+          "Validates and stores a notebook; if it is invalid, lists all problems and stores"
+              + " nothing")
   public NotebookAnswer put(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -147,16 +151,14 @@ public class NotebookEndpoint {
   }
 
   /**
-   * Checks a notebook as {@link #put} does and stores nothing. A path of its own and no parameter
-   * of that call: a server that does not know it yet refuses, and stores nothing either.
+   * Performs a dry run of {@link #put}. This is a separate path rather than a parameter, so that an
+   * older server rejects the request instead of storing the notebook.
    */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/check")
-  @Operation(
-      operationId = "checkNotebook",
-      summary = "Checks a notebook as if it were put, and stores nothing")
-  @APIResponse(responseCode = "204", description = "Nothing is wrong")
+  @Operation(operationId = "checkNotebook", summary = "Validates a notebook without storing it")
+  @APIResponse(responseCode = "204", description = "The notebook is valid")
   public void check(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -168,24 +170,26 @@ public class NotebookEndpoint {
     notebooks.check(Callers.of(request), slug, resource);
   }
 
-  /** Who saved a notebook and when. */
+  /** Lists the saved versions of a notebook. */
   @GET
   @Path("/{slug}/versions")
   @Operation(
       operationId = "listNotebookVersions",
-      summary = "Who saved the notebook and when, the newest first",
-      description = "All that was saved within five minutes is one version; the last 100 are kept.")
+      summary = "Lists the notebook's versions with author and time, newest first",
+      description =
+          "Changes saved within five minutes form one version. The last 100 versions are "
+              + "retained.")
   public List<VersionAnswer> versions(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return notebooks.listVersions(Callers.of(request), slug);
   }
 
-  /** A notebook as it was saved. Storing it again restores it. */
+  /** Returns a saved version of a notebook. Storing it again restores that version. */
   @GET
   @Path("/{slug}/versions/{version}")
   @Operation(
       operationId = "readNotebookVersion",
-      summary = "The notebook as it was saved; put it to restore it")
+      summary = "Returns a saved version of the notebook; PUT it to restore that version")
   @APIResponse(
       responseCode = "200",
       description = "The Notebook resource",

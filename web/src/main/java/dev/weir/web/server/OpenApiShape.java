@@ -21,10 +21,10 @@ import org.jboss.jandex.IndexView;
 import org.jboss.jandex.RecordComponentInfo;
 
 /**
- * What the OpenAPI document says beyond the annotations: every component of a record is required
- * unless it is nullable (then it may be null, too), every call may fail with {@code ErrorBody}, and
- * every call but signing in needs a token. So the generated client has no optional value that is
- * always there. Iceberg REST is left out: its specification has a document of its own.
+ * Completes the generated OpenAPI document. Record components are required unless nullable, so that
+ * the generated client has no spurious optional fields. Every operation may fail with {@code
+ * ErrorBody}, and all except sign-in require a token. Iceberg REST is excluded because it has its
+ * own specification.
  */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class OpenApiShape implements OASFilter {
@@ -32,12 +32,12 @@ public class OpenApiShape implements OASFilter {
   private static final String SCHEME = "token";
   private static final String API = "/api/v1/";
 
-  /** Calls that take a file, with every option that files have. */
+  /** Operations that accept a file and therefore all file options. */
   private static final Set<String> FILES = Set.of("uploadFile", "previewFile");
 
   private final IndexView index;
 
-  /** The index holds the records of the API and of contracts. */
+  /** Creates the filter from the Jandex index, which contains the API and contract records. */
   public OpenApiShape(IndexView index) {
     this.index = index;
   }
@@ -49,8 +49,8 @@ public class OpenApiShape implements OASFilter {
             .title("Weir REST API")
             .version("v1")
             .description(
-                "Queries, uploads, dashboards, notebooks, reports, the catalog, roles, tokens and resources."
-                    + " GET /api/v1/openapi answers this document."));
+                "Queries, uploads, dashboards, notebooks, reports, the catalog, roles, "
+                    + "tokens and resources. GET /api/v1/openapi returns this document."));
     removeForeignPaths(document);
     if (document.getComponents() == null || document.getComponents().getSchemas() == null) {
       return;
@@ -72,10 +72,10 @@ public class OpenApiShape implements OASFilter {
             OASFactory.createSecurityScheme()
                 .type(SecurityScheme.Type.HTTP)
                 .scheme("bearer")
-                .description("An API token, or the cookie that signing in sets."));
+                .description("An API token, or the session cookie set at sign-in."));
   }
 
-  /** {@link StrictJson} leaves this field out of responses. */
+  /** Removes the {@code access} field, which {@link StrictJson} omits from responses. */
   private static void removeAccess(Components components) {
     Schema status = components.getSchemas().get("QueryStatus");
     if (status != null) {
@@ -92,7 +92,10 @@ public class OpenApiShape implements OASFilter {
     }
   }
 
-  /** Parts have records of the same name; the one that was described has the same components. */
+  /**
+   * Returns whether the schema was generated from this record. Modules have records with the same
+   * name, so the components are compared too.
+   */
   private static boolean isOf(Schema schema, ClassInfo type) {
     return type.isRecord()
         && type.name().toString().startsWith("dev.weir.")
@@ -111,7 +114,7 @@ public class OpenApiShape implements OASFilter {
           .getResponses()
           .setDefaultValue(
               OASFactory.createAPIResponse()
-                  .description("The failure, with its code and what to do")
+                  .description("An error, with its code and a hint")
                   .content(
                       OASFactory.createContent()
                           .addMediaType(
@@ -152,7 +155,10 @@ public class OpenApiShape implements OASFilter {
     }
   }
 
-  /** They are added for every body, say nothing, and would hide the failure that is described. */
+  /**
+   * Removes the empty 4xx responses generated for every request body, which would hide the default
+   * error response.
+   */
   private static void removeEmptyFailures(Operation operation) {
     if (operation.getResponses() != null && operation.getResponses().getAPIResponses() != null) {
       List.copyOf(operation.getResponses().getAPIResponses().entrySet()).stream()

@@ -11,12 +11,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 
 /**
- * Notes in the audit log what a REST door refused to somebody whom it knew, whichever door it was:
- * Iceberg REST, too.
+ * Records in the audit log every 403 response to an authenticated user, for all REST APIs including
+ * Iceberg REST.
  */
 @Provider
 public class RefusalFilter implements ContainerResponseFilter {
-  // Filters are made while the app is still being put together; the parts start later.
+  // Resolved lazily because filters are created before the components start.
   private final Instance<AuditLog> audit;
 
   public RefusalFilter(Instance<AuditLog> audit) {
@@ -32,7 +32,7 @@ public class RefusalFilter implements ContainerResponseFilter {
           .recordOnce(
               caller,
               "request",
-              // Raw: what a caller has encoded stays so.
+              // Use the raw path so that percent-encoded characters stay encoded.
               request.getMethod() + " " + request.getUriInfo().getRequestUri().getRawPath(),
               ErrorCode.PERMISSION_DENIED.name());
     }

@@ -29,7 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Reports: what is sent to people by itself. */
+/** REST endpoint for reports, which deliver query results and dashboards automatically. */
 @Path("/api/v1/reports")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -44,31 +44,33 @@ public class ReportEndpoint {
     this.reports = reports;
   }
 
-  /** Own reports, by title; for administrators all. */
+  /** Lists the caller's reports, or all reports for an administrator, sorted by title. */
   @GET
   @Operation(
       operationId = "listReports",
-      summary = "Your reports, by title; for administrators all")
+      summary = "Lists your reports, sorted by title; administrators see all reports")
   public List<ReportSummary> list(@Context ContainerRequestContext request) {
     return reports.list(Callers.of(request));
   }
 
-  /** One report with its last runs. */
+  /** Returns a report with its recent runs. */
   @GET
   @Path("/{slug}")
-  @Operation(operationId = "readReport", summary = "One report with its last runs")
+  @Operation(operationId = "readReport", summary = "Returns a report with its recent runs")
   public ReportAnswer read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return reports.read(Callers.of(request), slug);
   }
 
-  /** Checks and stores a report, or says everything that is wrong and keeps the old one. */
+  /** Validates and stores a report. If it is invalid, reports all problems and stores nothing. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}")
   @Operation(
       operationId = "putReport",
-      summary = "Checks and stores a report, or lists every problem and keeps the old one")
+      summary =
+          "Validates and stores a report; if it is invalid, lists all problems and stores "
+              + "nothing")
   public ReportAnswer put(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -81,14 +83,12 @@ public class ReportEndpoint {
     return reports.put(Callers.of(request), slug, resource, IfMatch.parse(version));
   }
 
-  /** Checks a report as {@link #put} does and stores nothing. */
+  /** Performs a dry run of {@link #put}. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{slug}/check")
-  @Operation(
-      operationId = "checkReport",
-      summary = "Checks a report as if it were put, and stores nothing")
-  @APIResponse(responseCode = "204", description = "Nothing is wrong")
+  @Operation(operationId = "checkReport", summary = "Validates a report without storing it")
+  @APIResponse(responseCode = "204", description = "The report is valid")
   public void check(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -113,21 +113,21 @@ public class ReportEndpoint {
   @Path("/{slug}/run")
   @Operation(
       operationId = "runReport",
-      summary = "Sends a report now, whatever its schedule and its condition say")
+      summary = "Sends a report now, regardless of its schedule and condition")
   public JobAnswer run(@Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return reports.run(Callers.of(request), slug);
   }
 
-  /** The file that the caller would get now. */
+  /** Generates the report file with the caller's privileges, without sending it. */
   @GET
   @Path("/{slug}/file")
   @Produces(ANY)
   @Operation(
       operationId = "readReportFile",
-      summary = "The file that you would get now, with the rows that you may see")
+      summary = "Generates the report file with the rows that you may see, without sending it")
   @APIResponse(
       responseCode = "200",
-      description = "A PDF, a picture, a page or rows, as the report says",
+      description = "The report in its configured format: PDF, PNG, HTML, CSV or Excel",
       content =
           @Content(mediaType = ANY, schema = @Schema(type = SchemaType.STRING, format = "binary")))
   public Response file(@Context ContainerRequestContext request, @PathParam("slug") String slug) {

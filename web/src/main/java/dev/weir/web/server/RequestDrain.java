@@ -11,21 +11,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the requests that run come to their end when the server is to stop, for as long as there is
- * patience. Not the framework's way of waiting: that counts a request that became a socket as one
- * that runs for ever, so that a server that ever had a socket would always wait in vain.
+ * Waits for in-flight requests to finish during shutdown, up to a timeout. The framework's graceful
+ * shutdown is not used because it counts an upgraded WebSocket request as running forever, and
+ * would then always wait for the full timeout.
  */
 @Singleton
 public class RequestDrain {
   private static final Logger LOG = LoggerFactory.getLogger(RequestDrain.class);
-  // Before every other route.
+  // Runs before all other routes.
   private static final int ORDER = -30_000;
 
   private final Duration patience;
   private int running;
 
   /**
-   * @param patience 5 s unless it is said otherwise; whoever stops a laptop's process waits for it
+   * Creates the drain.
+   *
+   * @param patience the drain timeout; short by default because a user who stops a standalone
+   *     process waits for it
    */
   RequestDrain(@ConfigProperty(name = "weir.web.drain", defaultValue = "5S") Duration patience) {
     this.patience = patience;
@@ -52,14 +55,18 @@ public class RequestDrain {
     notifyAll();
   }
 
-  /** While everything still works; the framework closes the doors afterwards. */
+  /**
+   * Drains requests while all services are still up. The framework stops the HTTP server afterward.
+   */
   synchronized void stop(@Observes ShutdownDelayInitiatedEvent event) {
     long deadline = System.nanoTime() + patience.toNanos();
     try {
       while (running > 0) {
         long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
         if (left <= 0) {
-          LOG.atInfo().addKeyValue("requests", running).log("requests are cut off");
+          LOG.atInfo()
+              .addKeyValue("requests", running)
+              .log("drain timeout expired; aborting in-flight requests");
           return;
         }
         wait(left);

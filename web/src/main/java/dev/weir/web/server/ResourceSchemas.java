@@ -16,8 +16,8 @@ import org.eclipse.microprofile.openapi.models.Components;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 
 /**
- * The schemas of resources that calls carry as JSON, taken from their CRDs, so that the REST API
- * and Kubernetes cannot mean different things by one document.
+ * Derives the OpenAPI schemas of resources from their CRDs, so that the REST API and Kubernetes
+ * always accept the same documents.
  */
 final class ResourceSchemas {
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
@@ -71,7 +71,7 @@ final class ResourceSchemas {
             value
                 .properties()
                 .forEach(each -> to.addProperty(each.getKey(), convert(each.getValue())));
-        // Rules in CEL and the like, which OpenAPI has no word for.
+        // Skip keywords without an OpenAPI equivalent, such as CEL rules.
         default -> {}
       }
     }

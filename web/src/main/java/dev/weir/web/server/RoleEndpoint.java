@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Roles of the tenant, for administrators. */
+/** REST endpoint for the tenant's roles. Administrators only. */
 @Path("/api/v1/roles")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -33,26 +33,26 @@ public class RoleEndpoint {
     this.roles = roles;
   }
 
-  /** Every role, by name. */
+  /** Lists all roles, sorted by name. */
   @GET
-  @Operation(operationId = "listRoles", summary = "Every role, by name")
+  @Operation(operationId = "listRoles", summary = "Lists roles, sorted by name")
   public List<RoleAnswer> list(@Context ContainerRequestContext request) {
     return roles.list(Callers.of(request));
   }
 
-  /** One role. */
+  /** Returns a role. */
   @GET
   @Path("/{name}")
-  @Operation(operationId = "readRole", summary = "One role")
+  @Operation(operationId = "readRole", summary = "Returns a role")
   public RoleAnswer read(@Context ContainerRequestContext request, @PathParam("name") String name) {
     return roles.read(Callers.of(request), name);
   }
 
-  /** Creates a role or replaces it whole. */
+  /** Creates or replaces a role. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{name}")
-  @Operation(operationId = "putRole", summary = "Creates a role or replaces it whole")
+  @Operation(operationId = "putRole", summary = "Creates or replaces a role")
   public RoleAnswer put(
       @Context ContainerRequestContext request,
       @PathParam("name") String name,

@@ -5,9 +5,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-/** The HTTP answer for rows that are JSON bytes already. */
+/** Builds the HTTP response for rows that are already serialized as JSON. */
 final class RowsResponse {
-  /** Says {@code hit} or {@code miss}: whether the result cache had the answer. */
+  /** Header that reports a result cache {@code hit} or {@code miss}. */
   static final String CACHE_HEADER = "X-Weir-Cache";
 
   private RowsResponse() {}

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Queries that people keep under a name. */
+/** REST endpoint for the SQL console's saved queries. */
 @Path("/api/v1/saved-queries")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -34,11 +34,11 @@ public class SavedQueryEndpoint {
     this.console = console;
   }
 
-  /** The caller's own and those that everybody may find. */
+  /** Lists the caller's own and all shared queries. */
   @GET
   @Operation(
       operationId = "listSavedQueries",
-      summary = "Your saved queries and those that everybody may find, the newest change first")
+      summary = "Lists your saved queries and all shared queries, most recently changed first")
   public List<SavedQueryAnswer> list(@Context ContainerRequestContext request) {
     return console.listQueries(Callers.of(request));
   }
@@ -53,20 +53,20 @@ public class SavedQueryEndpoint {
     return console.addQuery(Callers.of(request), query);
   }
 
-  /** One saved query. */
+  /** Returns a saved query. */
   @GET
   @Path("/{id}")
-  @Operation(operationId = "readSavedQuery", summary = "One saved query")
+  @Operation(operationId = "readSavedQuery", summary = "Returns a saved query")
   public SavedQueryAnswer read(
       @Context ContainerRequestContext request, @PathParam("id") String id) {
     return console.readQuery(Callers.of(request), id);
   }
 
-  /** Changes a saved query. */
+  /** Updates a saved query. */
   @PUT
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{id}")
-  @Operation(operationId = "putSavedQuery", summary = "Changes a saved query")
+  @Operation(operationId = "putSavedQuery", summary = "Updates a saved query")
   public SavedQueryAnswer put(
       @Context ContainerRequestContext request,
       @PathParam("id") String id,

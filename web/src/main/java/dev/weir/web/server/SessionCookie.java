@@ -5,7 +5,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.UriInfo;
 
-/** The browser's proof of a session: not for scripts, not for other sites, only over TLS on TLS. */
+/** Builds the session cookie: HttpOnly, SameSite=Strict, and Secure if the browser uses TLS. */
 final class SessionCookie {
   static final String NAME = "weir_session";
 
@@ -19,7 +19,7 @@ final class SessionCookie {
     return base(secure).value("").maxAge(0).build();
   }
 
-  /** Whether the browser speaks TLS: to this process, or to the proxy in front of it. */
+  /** Returns whether the browser connected with TLS, either directly or through a proxy. */
   static boolean isSecure(UriInfo uri, HttpHeaders headers) {
     return "https".equals(uri.getRequestUri().getScheme())
         || "https".equalsIgnoreCase(headers.getHeaderString("X-Forwarded-Proto"));

@@ -31,7 +31,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Signing in with a token, and out. The browser gets a cookie that scripts cannot read. */
+/**
+ * REST endpoint for signing in with a token and signing out. The browser receives an HttpOnly
+ * cookie.
+ */
 @Path("/api/v1/session")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -44,13 +47,13 @@ public class SessionEndpoint {
     this.sessions = sessions;
   }
 
-  /** Signs in. */
+  /** Creates a session and sets its cookie. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @Operation(operationId = "signIn", summary = "Signs in with a token and sets the cookie")
+  @Operation(operationId = "signIn", summary = "Signs in with a token and sets the session cookie")
   @APIResponse(
       responseCode = "200",
-      description = "Who is signed in",
+      description = "The signed-in user",
       content = @Content(schema = @Schema(implementation = SessionAnswer.class)))
   @APIResponse(
       responseCode = "401",
@@ -66,14 +69,14 @@ public class SessionEndpoint {
         .build();
   }
 
-  /** Who is signed in, by cookie or by token. */
+  /** Returns the user authenticated by cookie or token. */
   @GET
-  @Operation(operationId = "readSession", summary = "Who is signed in")
+  @Operation(operationId = "readSession", summary = "Returns the signed-in user")
   public SessionAnswer read(@Context ContainerRequestContext request) {
     return answer(Callers.of(request));
   }
 
-  /** Signs out: the session is gone, not only the cookie. */
+  /** Deletes the session on the server and clears the cookie. */
   @DELETE
   @Operation(operationId = "signOut", summary = "Signs out and clears the cookie")
   @APIResponse(responseCode = "204", description = "Signed out")

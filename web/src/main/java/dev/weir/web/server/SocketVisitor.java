@@ -7,14 +7,14 @@ import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Somebody who has a notebook open in a browser. Thread-safe. */
+/** A notebook participant connected through a WebSocket. Thread-safe. */
 final class SocketVisitor implements Visitor {
-  /** Codes of RFC 6455 and its registry. */
+  /** Close codes from RFC 6455 and the IANA registry. */
   private static final int SERVICE_RESTART = 1012;
 
   private static final int TRY_AGAIN_LATER = 1013;
 
-  /** Who reads so slowly that more is waiting has to open the notebook again. */
+  /** Maximum unsent bytes. A slower client is disconnected and must rejoin the notebook. */
   private static final long WAITING_BYTES_MAX = 8L << 20;
 
   private final WebSocketConnection socket;
@@ -53,10 +53,13 @@ final class SocketVisitor implements Visitor {
     }
   }
 
-  /** One message always has room, however large the notebook is. */
+  /**
+   * Reserves space in the send buffer, closing the connection on overflow. A single message of any
+   * size is always accepted.
+   */
   private boolean take(int length) {
     if (waiting.getAndAdd(length) > WAITING_BYTES_MAX) {
-      LiveLine.close(socket, TRY_AGAIN_LATER, "too much waits to be read");
+      LiveLine.close(socket, TRY_AGAIN_LATER, "send buffer overflow");
       return false;
     }
     return socket.isOpen();
@@ -64,6 +67,6 @@ final class SocketVisitor implements Visitor {
 
   @Override
   public void restart() {
-    LiveLine.close(socket, SERVICE_RESTART, "open the notebook again");
+    LiveLine.close(socket, SERVICE_RESTART, "rejoin the notebook");
   }
 }

@@ -7,7 +7,9 @@ import dev.weir.contracts.query.QueryStatus;
 import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
 
-/** Bodies are read strictly: a misspelt field is an error, not a setting that does nothing. */
+/**
+ * Parses request bodies strictly, so that a misspelled field is an error instead of being ignored.
+ */
 @Singleton
 public class StrictJson implements ObjectMapperCustomizer {
   @Override

@@ -26,7 +26,10 @@ import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Tokens: one's own, and everyone's for administrators. */
+/**
+ * REST endpoint for API tokens. Users manage their own tokens, and administrators manage all
+ * tokens.
+ */
 @Path("/api/v1/tokens")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -39,15 +42,17 @@ public class TokenEndpoint {
     this.tokens = tokens;
   }
 
-  /** Makes a token. */
+  /** Creates a token. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "createToken",
-      summary = "Makes a token, for oneself or by an administrator; only this answer holds it")
+      summary =
+          "Creates a token for yourself or, as an administrator, for any user; only this "
+              + "response contains the secret")
   @APIResponse(
       responseCode = "201",
-      description = "The token",
+      description = "The new token, including its secret",
       content = @Content(schema = @Schema(implementation = NewTokenAnswer.class)))
   public Response create(
       @Context ContainerRequestContext request, @RequestBody(required = true) TokenRequest token) {
@@ -57,19 +62,19 @@ public class TokenEndpoint {
         .build();
   }
 
-  /** The tokens that the caller may revoke, without the tokens themselves. */
+  /** Lists the tokens that the caller may revoke, without their secrets. */
   @GET
   @Operation(
       operationId = "listTokens",
-      summary = "One's own tokens, all for administrators, without the tokens themselves")
+      summary = "Lists your tokens without their secrets; administrators see all tokens")
   public List<TokenAnswer> list(@Context ContainerRequestContext request) {
     return tokens.list(Callers.of(request));
   }
 
-  /** Makes a token useless at once. */
+  /** Revokes a token immediately. */
   @DELETE
   @Path("/{id}")
-  @Operation(operationId = "revokeToken", summary = "Makes a token useless at once")
+  @Operation(operationId = "revokeToken", summary = "Revokes a token immediately")
   public void revoke(@Context ContainerRequestContext request, @PathParam("id") String id) {
     tokens.revoke(Callers.of(request), id);
   }

@@ -15,19 +15,22 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Serves the app's files, and puts the security headers on every answer of the process. */
+/** Serves the web UI's static files and adds security headers to every response of the process. */
 @Singleton
 public class UiRoutes {
   private static final String FOLDER = "META-INF/resources";
 
-  /** Everything that is not a door of its own. */
+  /** Matches all paths that do not belong to an API or a probe. */
   private static final String APP_PATHS = "^/(?!(?:api|iceberg|q|health|healthz|metrics)(?:/|$)).*";
 
-  // Before every route of Quarkus, its own static files included.
+  // Runs before all Quarkus routes, including its static file handler.
   private static final int ORDER_HEADERS = -20_000;
   private static final int ORDER_APP = -10_000;
 
-  /** Ant Design and the grid write style elements; scripts come from files only. */
+  /**
+   * Allows inline styles, which Ant Design and the grid generate. Scripts may only be loaded from
+   * files.
+   */
   private static final String PAGE_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:"
           + " blob:; font-src 'self'; connect-src 'self'; worker-src 'self' blob:; manifest-src"
@@ -35,18 +38,18 @@ public class UiRoutes {
 
   private static final String DATA_POLICY = "default-src 'none'; frame-ancestors 'none'";
 
-  /** Pages for the frames of other sites. */
+  /** Path prefix of pages that other sites embed in frames. */
   private static final String EMBEDDED = "/embed/";
 
   private final Instance<GuestService> guests;
   private final UiFiles files = new UiFiles(UiRoutes.class.getClassLoader(), FOLDER);
 
-  // Made before the parts that it asks are.
+  // Resolved lazily because this bean is created before the components start.
   public UiRoutes(Instance<GuestService> guests) {
     this.guests = guests;
   }
 
-  /** Whether the app is in this build; without it nothing answers at its paths. */
+  /** Returns whether this build includes the web UI. Without it, UI paths are not served. */
   public static boolean isPackaged() {
     return UiRoutes.class.getClassLoader().getResource(FOLDER + "/index.html") != null;
   }
@@ -85,7 +88,7 @@ public class UiRoutes {
     send(context, found.get());
   }
 
-  /** Lets the sites of a guest's token, which is the last part of the path, show the page. */
+  /** Allows the sites of a guest token to embed the page. The token is the last path segment. */
   private void allowFrames(RoutingContext context) {
     String path = context.normalizedPath();
     if (!path.startsWith(EMBEDDED)) {
@@ -99,7 +102,7 @@ public class UiRoutes {
               "Content-Security-Policy",
               PAGE_POLICY.replace(
                   "frame-ancestors 'none'", "frame-ancestors " + String.join(" ", sites)))
-          // Its older form, which knows no list of sites.
+          // Remove the legacy header, which cannot list allowed sites.
           .headers()
           .remove("X-Frame-Options");
     }

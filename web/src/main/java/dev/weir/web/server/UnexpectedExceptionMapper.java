@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers everything that nobody foresaw as INTERNAL. The caller gets an id, the log has the
- * details under it.
+ * Maps unexpected exceptions to INTERNAL. The response contains only a request ID, under which the
+ * details are logged.
  */
 @Provider
 public class UnexpectedExceptionMapper implements ExceptionMapper<Throwable> {
@@ -29,8 +29,8 @@ public class UnexpectedExceptionMapper implements ExceptionMapper<Throwable> {
     return ErrorResponses.of(
         new WeirException(
             ErrorCode.INTERNAL,
-            "Weir failed to answer. This is a defect of Weir.",
-            "The log has the details under " + id + "."),
+            "The request failed because of an internal error in Weir.",
+            "Search the server log for " + id + " to find the details."),
         id);
   }
 }

@@ -40,11 +40,12 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
 /**
- * The services of web as beans. The process that web runs in gives the configuration and the ports.
+ * Exposes the web component's services as CDI beans. The hosting process provides the configuration
+ * and dependencies.
  */
 @Singleton
 public class WebBeans {
-  /** Starts web. */
+  /** Starts the web component. */
   @Produces
   @Singleton
   WebNode node(

@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers coded failures as {@code ErrorBody}. What is a defect of Weir is logged with its cause.
+ * Maps a {@link WeirException} to an {@code ErrorBody}. Internal errors are also logged with their
+ * cause.
  */
 @Provider
 public class WeirExceptionMapper implements ExceptionMapper<WeirException> {

@@ -1,5 +1,6 @@
 /**
- * The HTTP door of web: REST resources, sign-in, errors and the static app. The only Quarkus here.
+ * The web component's HTTP layer: REST endpoints, authentication, error mapping and static files.
+ * The only package of this module that depends on Quarkus.
  */
 @NullMarked
 package dev.weir.web.server;

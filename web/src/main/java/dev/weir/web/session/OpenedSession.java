@@ -3,14 +3,14 @@ package dev.weir.web.session;
 import dev.weir.contracts.query.Caller;
 
 /**
- * A session that was just made.
+ * A newly created session.
  *
- * @param secret what the browser keeps; it is stored nowhere else
- * @param caller who signed in
- * @param lifetimeSeconds until it ends
+ * @param secret the cookie value, which only the browser stores
+ * @param caller the signed-in user
+ * @param lifetimeSeconds time until the session expires
  */
 public record OpenedSession(String secret, Caller caller, int lifetimeSeconds) {
-  /** Never shows the secret. */
+  /** Redacts the secret. */
   @Override
   public String toString() {
     return "OpenedSession[principal=" + caller.principal() + "]";

@@ -14,9 +14,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The random value in a browser's cookie. The database keeps only its hash, and the API token
- * encrypted (AES-256-GCM) under a key that is derived from it: neither a copy of the database nor a
- * look at the process's tables opens anything without the cookie. Immutable.
+ * The random value in a session cookie. The database stores only its hash, and the API token
+ * encrypted with AES-256-GCM under a key derived from it. Stored session data therefore grants no
+ * access without the cookie. Immutable.
  */
 final class SessionSecret {
   private static final int BYTES = 32;
@@ -35,7 +35,7 @@ final class SessionSecret {
     return new SessionSecret(randomBytes(BYTES));
   }
 
-  /** The secret that a cookie carries; none when the cookie is not one of ours. */
+  /** Parses a cookie value, returning empty if it is malformed. */
   static Optional<SessionSecret> parse(String cookie) {
     try {
       byte[] bytes = Base64.getUrlDecoder().decode(cookie);
@@ -45,17 +45,17 @@ final class SessionSecret {
     }
   }
 
-  /** The value of the cookie. */
+  /** Returns the cookie value. */
   String text() {
     return ENCODER.encodeToString(bytes);
   }
 
-  /** What the session is stored under. */
+  /** Returns the hash under which the session is stored. */
   String hash() {
     return HexFormat.of().formatHex(digest("id"));
   }
 
-  /** {@code token}, encrypted. */
+  /** Encrypts {@code token} with the key derived from this secret. */
   String seal(String token) {
     byte[] nonce = randomBytes(NONCE_BYTES);
     byte[] sealed = run(Cipher.ENCRYPT_MODE, nonce, token.getBytes(StandardCharsets.UTF_8));
@@ -64,7 +64,7 @@ final class SessionSecret {
     return ENCODER.encodeToString(all);
   }
 
-  /** The token that {@link #seal} was given. */
+  /** Decrypts a token that was encrypted by {@link #seal}. */
   String open(String sealed) {
     byte[] all = Base64.getUrlDecoder().decode(sealed);
     byte[] nonce = Arrays.copyOf(all, NONCE_BYTES);
@@ -79,18 +79,21 @@ final class SessionSecret {
           mode, new SecretKeySpec(digest("key"), "AES"), new GCMParameterSpec(TAG_BITS, nonce));
       return cipher.doFinal(input);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the sealed token of a session cannot be read", e);
+      throw new IllegalStateException("failed to encrypt or decrypt the session's token", e);
     }
   }
 
-  /** Different for each purpose, so that the stored hash says nothing about the key. */
+  /**
+   * Derives a separate digest for each purpose, so that the stored hash reveals nothing about the
+   * key.
+   */
   private byte[] digest(String purpose) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(("weir session " + purpose).getBytes(StandardCharsets.UTF_8));
       return digest.digest(bytes);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 
