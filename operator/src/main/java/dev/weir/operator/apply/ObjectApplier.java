@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the objects of one owner what they should be, by server-side apply. What somebody else has
- * put under a name that is needed is never taken over. Thread-safe.
+ * Reconciles the objects of one owner with server-side apply. Never takes over an existing object
+ * that belongs to a different owner. Thread-safe.
  */
 public final class ObjectApplier {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectApplier.class);
@@ -36,35 +36,38 @@ public final class ObjectApplier {
 
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-  /** Kinds whose objects stay when they are wanted no more: losing them loses data. */
+  /** Kinds that are never pruned, because deleting them would lose data. */
   private static final Set<String> NEVER_PRUNED = Set.of("Secret");
 
   private final KubernetesClient client;
   private final OperatorMetrics metrics;
 
-  /** Writes through {@code client}, which the caller closes; counts what it writes. */
+  /**
+   * Writes through {@code client}, which the caller closes, and counts the writes in {@code
+   * metrics}.
+   */
   public ObjectApplier(KubernetesClient client, OperatorMetrics metrics) {
     this.client = client;
     this.metrics = metrics;
   }
 
   /**
-   * Applies what differs and deletes what is wanted no more.
+   * Applies the objects that differ and prunes those that are no longer desired.
    *
-   * @param labels of the owner
-   * @param wanted in the order in which they are to be written
-   * @param seen the owner's objects as the watches know them
-   * @return the same after that
-   * @throws WeirException ALREADY_EXISTS when a name is taken by somebody else's object
+   * @param labels the owner's labels
+   * @param wanted the desired objects, in write order
+   * @param seen the owner's objects in the informer caches
+   * @return the owner's objects after the changes
+   * @throws WeirException ALREADY_EXISTS if a name is taken by an object of another owner
    */
   public Observed apply(Labels labels, List<HasMetadata> wanted, Observed seen) {
     return apply(labels, wanted, seen, object -> false);
   }
 
   /**
-   * The same, without some of the objects for now.
+   * Applies and prunes objects, deferring updates to some of them.
    *
-   * @param waiting objects that are left as they are when they are there
+   * @param waiting selects the objects to leave unchanged if they already exist
    */
   public Observed apply(
       Labels labels, List<HasMetadata> wanted, Observed seen, Predicate<HasMetadata> waiting) {
@@ -87,9 +90,10 @@ public final class ObjectApplier {
   }
 
   /**
-   * Applies one object of a kind that is not watched, where it differs. It goes with its owner.
+   * Applies one object of an unwatched kind if it differs. It is never pruned, only
+   * garbage-collected with its owner.
    *
-   * @throws WeirException ALREADY_EXISTS when its name is taken by somebody else's object
+   * @throws WeirException ALREADY_EXISTS if its name is taken by an object of another owner
    */
   public void ask(Labels labels, HasMetadata wanted) {
     var unused = applyOne(labels, stamped(wanted), new Observed());
@@ -111,15 +115,15 @@ public final class ObjectApplier {
     return applied;
   }
 
-  /** What a watch has not told of yet; null when nothing is there. */
+  /** Reads an object that is not in the informer cache yet. Returns null if it does not exist. */
   private @Nullable HasMetadata read(Labels labels, HasMetadata wanted) {
     HasMetadata live = resource(wanted).get();
     if (live != null && !labels.has(live)) {
       String what = wanted.getKind() + " \"" + wanted.getMetadata().getName() + "\"";
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          what + " is needed and is there already, made by somebody else",
-          "rename or delete it, or give this resource another name");
+          what + " already exists and is not managed by this resource",
+          "rename or delete that object, or give this resource another name");
     }
     return live;
   }
@@ -144,16 +148,19 @@ public final class ObjectApplier {
     }
   }
 
-  /** Disks that stay when pods go bear data; those of a cache do not. */
+  /**
+   * Returns whether the set's volumes hold data. Data volumes are retained on scale-down, cache
+   * volumes are not.
+   */
   private static boolean bearsData(StatefulSet set) {
     var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
     return policy == null || !"Delete".equals(policy.getWhenScaled());
   }
 
   /**
-   * Deletes a StatefulSet and keeps its disks, whatever becomes of them when its owner is deleted:
-   * that a service is not used any more does not say that its data may go. First the pods go, then
-   * the set, from which the disks are let go.
+   * Deletes a StatefulSet but retains its volumes, regardless of the owner's deletion policy: no
+   * longer using a service does not imply that its data may be deleted. Scales to zero first, then
+   * deletes the set and orphans its claims.
    */
   private void releaseDisks(StatefulSet set) {
     if (set.getSpec().getReplicas() != 0) {
@@ -167,7 +174,8 @@ public final class ObjectApplier {
             && set.getMetadata().getGeneration().equals(set.getStatus().getObservedGeneration())
             && (set.getStatus().getReplicas() == null || set.getStatus().getReplicas() == 0);
     if (stopped) {
-      LOG.info("delete name={} reason=NotWanted, its disks stay", set.getMetadata().getName());
+      LOG.info(
+          "delete name={} reason=NotWanted, retaining its volumes", set.getMetadata().getName());
       var unused = client.resource(set).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
       metrics.wrote(set.getKind(), "delete");
     }

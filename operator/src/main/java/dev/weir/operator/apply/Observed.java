@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The objects of one owner as they were last seen, by kind and name. Not thread-safe. */
+/** The last observed objects of one owner, indexed by kind and name. Not thread-safe. */
 public final class Observed {
   private final Map<Key, HasMetadata> objects = new LinkedHashMap<>();
 
-  /** The objects of one namespace. */
+  /** Indexes objects that are all in the same namespace. */
   public static Observed of(Collection<? extends HasMetadata> objects) {
     Observed observed = new Observed();
     objects.forEach(observed::put);
     return observed;
   }
 
-  /** The object of that kind and name. */
   public <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
     return Optional.ofNullable(objects.get(new Key(HasMetadata.getKind(type), name)))
         .map(type::cast);
@@ -32,7 +31,6 @@ public final class Observed {
     objects.put(Key.of(object), object);
   }
 
-  /** All of them. */
   public List<HasMetadata> all() {
     return List.copyOf(objects.values());
   }

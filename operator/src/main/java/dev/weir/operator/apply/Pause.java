@@ -9,22 +9,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Resources that nothing is to be done to for a while. Pure. */
+/** The annotation that pauses reconciliation of a resource. Stateless. */
 public final class Pause {
-  /** With {@code "true"} the operator changes nothing of the resource. */
+  /** When set to {@code "true"}, the operator makes no changes for the resource. */
   public static final String ANNOTATION = "weir.dev/paused";
 
-  private static final String TEXT = "annotation " + ANNOTATION + " is set; take it away to go on";
+  private static final String TEXT =
+      "annotation " + ANNOTATION + " is set; remove it to resume reconciliation";
 
   private Pause() {}
 
-  /** Whether somebody has said so. */
+  /** Returns whether the resource is paused. */
   public static boolean of(HasMetadata resource) {
     Map<String, String> annotations = resource.getMetadata().getAnnotations();
     return annotations != null && "true".equals(annotations.get(ANNOTATION));
   }
 
-  /** Whether a change of a resource is one to act on: of its specification, or of this. */
+  /**
+   * Returns whether an update needs a reconcile: the spec or the pause annotation changed, or the
+   * resource is being deleted.
+   */
   public static boolean matters(HasMetadata now, HasMetadata before) {
     return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration())
         || of(now) != of(before)
@@ -32,10 +36,11 @@ public final class Pause {
   }
 
   /**
-   * Says so. A resource that was ready stays so while its specification is the one that it was.
+   * Sets the conditions of a paused resource. The Ready condition is left unchanged as long as it
+   * refers to the current generation.
    *
    * @param before the conditions of the stored status
-   * @param conditions of this reconcile
+   * @param conditions the conditions of this reconcile
    */
   public static void tell(HasMetadata resource, List<Condition> before, Conditions conditions) {
     conditions.fails(ConditionType.RECONCILING, Reason.PAUSED, TEXT);
@@ -48,7 +53,8 @@ public final class Pause {
                             condition.observedGeneration(),
                             resource.getMetadata().getGeneration()));
     if (!known) {
-      conditions.fails(ConditionType.READY, Reason.PAUSED, "the specification waits: " + TEXT);
+      conditions.fails(
+          ConditionType.READY, Reason.PAUSED, "the spec has not been applied: " + TEXT);
     }
   }
 }

@@ -8,16 +8,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a workload has come. Pure.
+ * The rollout progress of a workload. Immutable.
  *
- * @param wanted pods
- * @param existing pods, old and new
- * @param ready pods
- * @param updated whether its controller has seen the specification and every pod is of it
+ * @param wanted the desired number of pods
+ * @param existing the number of pods, old and new
+ * @param ready the number of ready pods
+ * @param updated whether the controller has observed the spec and every pod runs that revision
  */
 public record Rollout(int wanted, int existing, int ready, boolean updated) {
 
-  /** Of a StatefulSet. */
+  /** Returns the progress of a StatefulSet. */
   public static Rollout of(StatefulSet set) {
     int wanted = or(set.getSpec().getReplicas(), 1);
     StatefulSetStatus status = set.getStatus();
@@ -33,7 +33,7 @@ public record Rollout(int wanted, int existing, int ready, boolean updated) {
         wanted, or(status.getReplicas(), 0), or(status.getReadyReplicas(), 0), oneRevision);
   }
 
-  /** Of a Deployment. */
+  /** Returns the progress of a Deployment. */
   public static Rollout of(Deployment deployment) {
     int wanted = or(deployment.getSpec().getReplicas(), 1);
     DeploymentStatus status = deployment.getStatus();
@@ -50,7 +50,7 @@ public record Rollout(int wanted, int existing, int ready, boolean updated) {
         updated >= wanted && existing <= updated);
   }
 
-  /** Whether everything is as wanted. */
+  /** Returns whether exactly the desired number of pods exist, all updated and ready. */
   public boolean complete() {
     return updated && ready >= wanted && existing <= wanted;
   }

@@ -15,20 +15,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a status, and nothing when it is what is stored.
+ * Writes a resource's status if it differs from the stored status.
  *
- * <p>The framework hides the events of its own writes, and with them the event of a change that
- * somebody else makes while a status is being written (java-operator-sdk issue 3398). The answer of
- * the write shows such a change, so the resource is looked at again at once.
+ * <p>JOSDK filters out the events caused by its own writes, and with them the event of a concurrent
+ * change made during a status write (java-operator-sdk issue 3398). The response to the write
+ * reveals such a change, so the resource is then reconciled again immediately.
  */
 public final class StatusPatch {
   private StatusPatch() {}
 
   /**
-   * After a reconcile.
+   * Writes the status after a successful reconcile.
    *
-   * @param resource as it was reconciled
-   * @param again after how long to look again; null when something will tell
+   * @param resource the resource as it was reconciled
+   * @param again the delay until the next reconcile; null to wait for an event
    */
   public static <S, T extends WeirStatus, R extends WeirResource<S, T>> UpdateControl<R> of(
       Context<R> context, R resource, T status, Supplier<R> empty, @Nullable Duration again) {
@@ -39,7 +39,7 @@ public final class StatusPatch {
     return again == null ? control : control.rescheduleAfter(again);
   }
 
-  /** After a failed reconcile, which is tried again. */
+  /** Writes the status after a failed reconcile, which will be retried. */
   public static <S, T extends WeirStatus, R extends WeirResource<S, T>>
       ErrorStatusUpdateControl<R> ofFailure(
           Context<R> context, R resource, T status, Supplier<R> empty, Exception failure) {
@@ -55,9 +55,9 @@ public final class StatusPatch {
   }
 
   /**
-   * In the middle of a reconcile that takes long. The resource has that status afterwards, too.
+   * Writes an intermediate status during a long reconcile, and also sets it on {@code resource}.
    *
-   * @throws KubernetesClientException when it cannot be written
+   * @throws KubernetesClientException if the write fails
    */
   public static <S, T extends WeirStatus, R extends WeirResource<S, T>> void interim(
       Context<R> context, R resource, T status, Supplier<R> empty) {
@@ -75,7 +75,9 @@ public final class StatusPatch {
     resource.setStatus(status);
   }
 
-  /** Whether the stored resource is no longer the one that was reconciled. */
+  /**
+   * Writes the status if it changed, and returns whether the resource was modified concurrently.
+   */
   private static <S, T extends WeirStatus, R extends WeirResource<S, T>> boolean isOvertaken(
       Context<R> context, R resource, T status, Supplier<R> empty) {
     if (status.equals(resource.getStatus())) {
@@ -86,7 +88,10 @@ public final class StatusPatch {
     return Pause.matters(stored, resource);
   }
 
-  /** With nothing but what is applied: neither labels nor the specification become ours. */
+  /**
+   * Returns a copy with only the name and status, so that the operator does not take ownership of
+   * labels or spec fields.
+   */
   private static <S, T extends WeirStatus, R extends WeirResource<S, T>> R with(
       R resource, T status, Supplier<R> empty) {
     ObjectMeta own = resource.getMetadata();

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells as events what becomes of a resource: when its changing begins and ends, is paused or
- * stopped, and when it is ready no more. The status has the same, but only the last of it.
+ * Records condition transitions as Kubernetes events: when reconciliation starts, finishes, is
+ * paused or is blocked, and when readiness changes. The status shows only the latest state.
  */
 public final class Transitions {
   private static final Set<String> TROUBLE =
@@ -31,16 +31,15 @@ public final class Transitions {
 
   private final Events events;
 
-  /** Tells through {@code events}. */
   public Transitions(Events events) {
     this.events = events;
   }
 
   /**
-   * What the conditions say now; nothing when that is what they said. To be called before the
-   * status is stored: whoever sees that finds the events.
+   * Records an event for each condition that changed. Call this before storing the status, so that
+   * the events exist by the time the status is visible.
    *
-   * @param resource with the status that it had
+   * @param resource the resource with its previous status
    */
   public <T extends WeirStatus> void tell(WeirResource<?, T> resource, T after) {
     T before = resource.getStatus();
@@ -55,7 +54,7 @@ public final class Transitions {
     }
   }
 
-  /** The conditions that are another one now, each reason once. Pure. */
+  /** Returns the conditions whose status or reason changed, at most one per reason. */
   static List<Condition> told(List<Condition> before, List<Condition> after) {
     List<Condition> told = new ArrayList<>();
     for (ConditionType type : List.of(ConditionType.READY, ConditionType.RECONCILING)) {

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Watches of the objects that are made for a kind of resource. */
+/** Creates the informers for the objects that a kind of resource owns. */
 public final class Watches {
   private Watches() {}
 
-  /** One for each type. A change of an object makes its owner be reconciled. */
+  /** Creates one event source per type. A change to an object triggers a reconcile of its owner. */
   public static <P extends HasMetadata> List<EventSource<?, P>> of(
       EventSourceContext<P> context, List<Class<? extends HasMetadata>> types) {
     List<EventSource<?, P>> sources = new ArrayList<>();
@@ -30,7 +30,8 @@ public final class Watches {
         InformerEventSourceConfiguration.from(type, owner)
             .withNamespacesInheritedFromController()
             .withLabelSelector(Labels.watch(HasMetadata.getKind(owner)))
-            // Not by owner references: what outlives its owner has none.
+            // Map by label rather than owner reference, because objects that outlive their owner
+            // have none.
             .withSecondaryToPrimaryMapper(
                 object ->
                     Set.of(
@@ -40,7 +41,7 @@ public final class Watches {
         context);
   }
 
-  /** What the watches know of the objects of the resource that is being reconciled. */
+  /** Returns the cached objects of the resource that is being reconciled. */
   public static Observed observed(Context<?> context, List<Class<? extends HasMetadata>> types) {
     List<HasMetadata> objects = new ArrayList<>();
     types.forEach(type -> objects.addAll(context.getSecondaryResources(type)));

@@ -1,4 +1,4 @@
-/** Brings objects that are wanted to the API server, and writes nothing when they are there. */
+/** Applies desired objects to the API server, without writing when they are already up to date. */
 @NullMarked
 package dev.weir.operator.apply;
 

@@ -46,13 +46,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes ComputeClusters true: dereference, validate, build, apply, status. */
+/** Reconciles ComputeClusters: dereference, validate, build, apply, status. */
 @ControllerConfiguration(name = "computecluster", fieldManager = Labels.OPERATOR)
 public final class ComputeClusterReconciler implements Reconciler<ComputeCluster> {
   private static final List<Class<? extends HasMetadata>> MADE =
       List.of(NetworkPolicy.class, Deployment.class, StatefulSet.class);
 
-  /** Until a StatefulSet that is made anew with other disks is looked for again. */
+  /** The requeue delay while a StatefulSet is being recreated with a new volume claim template. */
   private static final Duration DISKS_CHANGE = Duration.ofSeconds(1);
 
   /** Refreshes the query counts of an idle cluster, and keeps its gateways' streams open. */
@@ -68,9 +68,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
 
   /**
    * @param applier writes the objects
-   * @param autoscaler decides how many nodes there are where nobody else does
-   * @param demand calls when more is asked of a cluster
-   * @param events tell people why the number of nodes changes
+   * @param autoscaler decides the node count of clusters with autoscaling
+   * @param demand triggers a reconcile when a cluster's demand rises
+   * @param events records why the node count changes
    */
   public ComputeClusterReconciler(
       OperatorConfig config,
@@ -122,7 +122,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
               Reason.REFERENCE_NOT_FOUND,
               "spec.warehouseRef: Warehouse \""
                   + cluster.getSpec().warehouseRef().name()
-                  + "\" is not there"),
+                  + "\" does not exist"),
           null);
     }
     Observed seen = Watches.observed(context, MADE);
@@ -137,7 +137,7 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     }
     Optional<Rollout> before = nodes(cluster, seen);
     if (cluster.getSpec().replicas() == null && cluster.getSpec().autoscaling() == null) {
-      // The change brings it back here.
+      // Writing spec.replicas triggers another reconcile.
       StartingReplicas.write(context.getClient(), cluster, before.map(Rollout::wanted).orElse(1));
       return UpdateControl.noUpdate();
     }
@@ -168,7 +168,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     return StatusPatch.of(context, resource, status, ComputeCluster::new, again);
   }
 
-  /** What scaling by demand says; null where {@code spec.replicas} does. */
+  /**
+   * Returns the autoscaler's decision, or null if the cluster is not autoscaled or is suspended.
+   */
   private @Nullable Scaling scaling(
       ComputeCluster cluster, Warehouse warehouse, Optional<Rollout> before) {
     ComputeClusterSpec spec = cluster.getSpec();
@@ -183,7 +185,10 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
         spec.cache().storageClassName() != null);
   }
 
-  /** What was stored: as many as before come back when their StatefulSet is made anew. */
+  /**
+   * Returns the node count in the stored status, so that a recreated StatefulSet gets the same
+   * number of replicas.
+   */
   private static @Nullable Integer desired(ComputeCluster cluster) {
     return cluster.getStatus() == null ? null : cluster.getStatus().desiredReplicas();
   }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a ComputeCluster from what was observed. Pure but for the time it is given. */
+/** Builds the status of a ComputeCluster from the observed state. Performs no I/O. */
 final class ComputeClusterStatusFactory {
   private static final Duration SAME_TIME = Duration.ofSeconds(20);
 
@@ -39,44 +39,44 @@ final class ComputeClusterStatusFactory {
             now);
   }
 
-  /** This version cannot make it true. */
+  /** Returns the status for a spec that is rejected. */
   ComputeClusterStatus refused(Reason reason, String message) {
     conditions.fails(ConditionType.ACCEPTED, reason, message);
     return stopped(reason, message);
   }
 
-  /** It uses a field without which it cannot be applied, and which is not implemented. */
+  /** Returns the status for a spec that depends on an unimplemented field. */
   ComputeClusterStatus unimplemented(String message) {
     accept();
     return stopped(Reason.NOT_YET_SUPPORTED, message);
   }
 
-  /** Its Warehouse is not there. */
+  /** Returns the status for a cluster whose Warehouse does not exist. */
   ComputeClusterStatus unresolved(Reason reason, String message) {
     accept();
     conditions.fails(ConditionType.RESOLVED_REFS, reason, message);
     return stopped(reason, message);
   }
 
-  /** Nothing is to be done. What runs goes on. */
+  /** Returns the status of a paused cluster, whose pods keep running. */
   ComputeClusterStatus paused() {
     Pause.tell(cluster, before == null ? List.of() : before.conditions(), conditions);
     return kept(null);
   }
 
-  /** Objects could not be written. */
+  /** Returns the status after a failure to write the objects. */
   ComputeClusterStatus failed(String message) {
     return stopped(Reason.APPLY_FAILED, message);
   }
 
   private ComputeClusterStatus stopped(Reason reason, String message) {
     conditions
-        .fails(ConditionType.RECONCILING, reason, "nothing is being changed")
+        .fails(ConditionType.RECONCILING, reason, "no changes are in progress")
         .fails(ConditionType.READY, reason, message);
     return kept(message);
   }
 
-  /** With the numbers as they were. */
+  /** Returns a status with the previous replica counts. */
   private ComputeClusterStatus kept(@Nullable String error) {
     return status(
         before == null ? null : before.replicas(),
@@ -88,9 +88,9 @@ final class ComputeClusterStatusFactory {
   }
 
   /**
-   * Everything was written; how far the pods have come.
+   * Returns the status after all objects were applied, based on the rollout progress.
    *
-   * @param scaling null where the specification says how many nodes there are
+   * @param scaling null if the spec sets the node count
    * @param demand the query counts to report
    */
   ComputeClusterStatus applied(Rollout nodes, @Nullable Scaling scaling, Demand demand) {
@@ -100,16 +100,17 @@ final class ComputeClusterStatusFactory {
     boolean suspended = asleep != null;
     String text = text(nodes, scaling, demand);
     if (asleep == Reason.SUSPENDED_BY_USER) {
-      conditions.holds(ConditionType.SUSPENDED, asleep, "spec.suspend is set; take it back");
+      conditions.holds(
+          ConditionType.SUSPENDED, asleep, "spec.suspend is set; unset it to resume the cluster");
     } else if (asleep != null) {
       conditions.holds(
-          ConditionType.SUSPENDED, asleep, "nothing is asked of it; the next query wakes it");
+          ConditionType.SUSPENDED, asleep, "the cluster is idle; the next query resumes it");
     } else {
-      conditions.fails(ConditionType.SUSPENDED, Reason.AS_SPECIFIED, "it takes queries");
+      conditions.fails(ConditionType.SUSPENDED, Reason.AS_SPECIFIED, "the cluster accepts queries");
     }
     if (nodes.complete()) {
       conditions
-          .fails(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "nothing is being changed")
+          .fails(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
           .holds(ConditionType.READY, suspended ? asleep : Reason.AS_SPECIFIED, text);
     } else {
       Reason reason = nodes.updated() ? Reason.PROGRESSING : Reason.ROLLING_UPDATE;
@@ -121,12 +122,14 @@ final class ComputeClusterStatusFactory {
       conditions.holds(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
     } else {
       conditions.fails(
-          ConditionType.DEGRADED, Reason.AS_SPECIFIED, "it serves with as many nodes as wanted");
+          ConditionType.DEGRADED,
+          Reason.AS_SPECIFIED,
+          "the cluster is not running below its desired node count");
     }
     return status(nodes.existing(), nodes.ready(), nodes.wanted(), scaling, demand, null);
   }
 
-  /** Why it has no nodes; null when it has some. */
+  /** Returns why the cluster is suspended, or null if it is not. */
   private @Nullable Reason asleep(Rollout nodes, @Nullable Scaling scaling) {
     if (cluster.getSpec().suspend()) {
       return Reason.SUSPENDED_BY_USER;
@@ -140,7 +143,7 @@ final class ComputeClusterStatusFactory {
       return text;
     }
     if (!demand.complete()) {
-      text += "; not every gateway tells what is asked of it, so that none goes";
+      text += "; scale-down is blocked because not every gateway reports its demand";
     }
     return scaling.waiting() == null ? text : text + "; " + scaling.waiting();
   }
@@ -178,7 +181,10 @@ final class ComputeClusterStatusFactory {
     return before == null ? null : before.lastScaleReason();
   }
 
-  /** It is told to the second, and by clocks that are not one: what is near is the same. */
+  /**
+   * Returns the time of the last query. It is derived from unsynchronized clocks at one-second
+   * resolution, so a nearby value is treated as unchanged.
+   */
   private @Nullable String lastQueryTime(@Nullable Demand demand) {
     String known = before == null ? null : before.lastQueryTime();
     if (demand == null || !demand.asked()) {

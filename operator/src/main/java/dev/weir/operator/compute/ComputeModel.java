@@ -10,13 +10,13 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 
 /**
- * Everything that the objects of one ComputeCluster are built from. Immutable; one for each
+ * The inputs from which the objects of a ComputeCluster are built. Immutable; created for each
  * reconcile.
  *
- * @param cluster as it is stored
- * @param warehouse whose tables it reads
- * @param config of the operator
- * @param replicas nodes that there should be
+ * @param cluster the stored resource
+ * @param warehouse the Warehouse whose tables the cluster reads
+ * @param config the operator's configuration
+ * @param replicas the desired number of nodes
  */
 record ComputeModel(
     ComputeCluster cluster, Warehouse warehouse, OperatorConfig config, int replicas) {

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a ComputeCluster. Pure. */
+/** Builds the desired Kubernetes objects of a ComputeCluster. Has no side effects. */
 final class ComputeObjects {
   private static final PodDefaults DEFAULTS = new PodDefaults("1", "4Gi");
 
-  /** Share of the disk for data files; the rest is for what queries spill. */
+  /** The share of the disk that caches data files. The rest is for query spill. */
   private static final BigDecimal CACHE_SHARE = new BigDecimal("0.7");
 
-  /** Queries that run are finished, up to this long. */
+  /** The termination grace period, in which running queries can finish. */
   private static final long GRACE_SECONDS = 120;
 
   private ComputeObjects() {}
@@ -39,7 +39,10 @@ final class ComputeObjects {
         model.spec().cache().storageClassName() == null ? ephemeral(model) : lasting(model));
   }
 
-  /** Pods that a machine may take with it: another is made elsewhere, with an empty cache. */
+  /**
+   * Builds a Deployment with ephemeral caches. If a Kubernetes node is lost, its pods are recreated
+   * elsewhere with an empty cache.
+   */
   private static HasMetadata ephemeral(ComputeModel model) {
     PartPod pod =
         node(model)
@@ -65,7 +68,7 @@ final class ComputeObjects {
         .build();
   }
 
-  /** Pods whose cache comes back with them. */
+  /** Builds a StatefulSet whose caches are on persistent volumes and survive restarts. */
   private static HasMetadata lasting(ComputeModel model) {
     Cache cache = model.spec().cache();
     PartPod pod = node(model).claimedFolder(WarehouseNames.DATA, WeirPods.DATA_FOLDER);

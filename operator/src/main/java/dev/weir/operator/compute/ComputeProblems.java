@@ -12,11 +12,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a ComputeCluster cannot be accepted. */
+/** Finds the reasons why a ComputeCluster cannot be accepted. */
 public final class ComputeProblems {
   private ComputeProblems() {}
 
-  /** Of a ComputeCluster whose nodes are looked up. */
+  /** Validates a ComputeCluster against its live StatefulSet and returns the first problem. */
   public static Optional<String> find(ComputeCluster cluster, KubernetesClient client) {
     StatefulSet live =
         client
@@ -32,7 +32,7 @@ public final class ComputeProblems {
         .findFirst();
   }
 
-  /** The disks of its nodes, where they have disks of their own. Pure. */
+  /** Returns the desired cache volumes, or an empty list if the cache is ephemeral. */
   static List<ClaimedDisks> disks(ComputeCluster cluster) {
     Cache cache = cluster.getSpec().cache();
     return cache.storageClassName() == null

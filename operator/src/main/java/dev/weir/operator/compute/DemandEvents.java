@@ -7,21 +7,23 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import java.util.Set;
 
-/** Has a ComputeCluster reconciled at once when more is asked of it. Thread-safe. */
+/**
+ * An event source that triggers an immediate reconcile of a ComputeCluster when its demand rises.
+ * Thread-safe.
+ */
 public final class DemandEvents extends AbstractEventSource<Demand, ComputeCluster> {
-  /** Of no cluster yet. */
   public DemandEvents() {
     super(Demand.class, "demand");
   }
 
-  /** More is asked of that cluster than before. */
+  /** Signals that the cluster's demand has risen. */
   public void more(String namespace, String cluster) {
     if (isRunning()) {
       getEventHandler().handleEvent(new Event(new ResourceID(cluster, namespace)));
     }
   }
 
-  /** The demand is asked for where it is looked at. */
+  /** Returns nothing: the autoscaler reads demand directly from the feed. */
   @Override
   public Set<Demand> getSecondaryResources(ComputeCluster cluster) {
     return Set.of();

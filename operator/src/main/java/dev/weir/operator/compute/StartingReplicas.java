@@ -5,18 +5,18 @@ import io.fabric8.kubernetes.api.model.autoscaling.v1.ScaleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
- * The number of nodes of a cluster that says nothing about it. It is written once, through the
- * scale subresource: a HorizontalPodAutoscaler takes a number that is absent for 0, and leaves
- * alone what has been scaled to 0.
+ * Sets the initial replica count of a cluster that specifies neither replicas nor autoscaling. It
+ * is written once, through the scale subresource, because a HorizontalPodAutoscaler reads a missing
+ * count as 0 and does not scale a target that is at 0.
  */
 final class StartingReplicas {
   private StartingReplicas() {}
 
   /**
-   * Writes it, unless the cluster has changed meanwhile.
+   * Writes the replica count, unless the cluster was modified concurrently.
    *
-   * @param nodes that there are; 1 is written when there are none
-   * @throws io.fabric8.kubernetes.client.KubernetesClientException 409 when it has changed
+   * @param nodes the current node count; at least 1 is written
+   * @throws io.fabric8.kubernetes.client.KubernetesClientException 409 if the cluster was modified
    */
   static void write(KubernetesClient client, ComputeCluster cluster, int nodes) {
     var unused =

@@ -1,4 +1,4 @@
-/** Makes ComputeClusters true: the nodes that run queries. */
+/** Reconciles ComputeClusters, the groups of nodes that run queries. */
 @NullMarked
 package dev.weir.operator.compute;
 

@@ -14,21 +14,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the operator is set up.
+ * The operator's configuration.
  *
- * @param imageRepository of the data plane, without tag; a Warehouse may name another
- * @param imageTag of the data plane; a Warehouse may name another
- * @param minioImage of the object store that the operator runs for a Warehouse, with tag
- * @param postgresImage of the database that the operator runs for a Warehouse, with tag
- * @param redisImage of the Redis that the operator runs for a Warehouse, with tag
- * @param openSearchImage of the OpenSearch that the operator runs for a Warehouse, with tag
- * @param watchedNamespaces whose resources are made true; empty: all
- * @param namespace of the operator's own pod
- * @param pod name of the operator's own pod: its identity when a leader is elected
- * @param leaderElection whether others may run beside this one
- * @param scaleDownWindow how long a cluster must have had too little work before it loses nodes
- * @param npmRegistry where {@code npm:} sources of Tables are; null: nowhere
- * @param webhook where the API server asks before it stores a resource; null: nowhere
+ * @param imageRepository the data plane image without its tag; a Warehouse may override it
+ * @param imageTag the data plane image tag; a Warehouse may override it
+ * @param minioImage the image, with tag, of managed object stores
+ * @param postgresImage the image, with tag, of managed databases
+ * @param redisImage the image, with tag, of managed Redis servers
+ * @param openSearchImage the image, with tag, of managed OpenSearch servers
+ * @param watchedNamespaces the namespaces to reconcile; empty for all
+ * @param namespace the namespace of the operator's pod
+ * @param pod the name of the operator's pod, which is its identity in leader election
+ * @param leaderElection whether to elect a leader among several replicas
+ * @param scaleDownWindow how long a cluster must be underused before it is scaled down
+ * @param npmRegistry the registry for {@code npm:} sources of Tables; null if there is none
+ * @param webhook the admission webhook's configuration; null if it is disabled
  */
 public record OperatorConfig(
     String imageRepository,
@@ -44,66 +44,68 @@ public record OperatorConfig(
     Duration scaleDownWindow,
     @Nullable URI npmRegistry,
     @Nullable WebhookConfig webhook) {
-  /** {@link #imageRepository}. */
+  /** The environment variable for {@link #imageRepository}. */
   public static final String IMAGE_REPOSITORY = "WEIR_IMAGE_REPOSITORY";
 
-  /** {@link #imageTag}. */
+  /** The environment variable for {@link #imageTag}. */
   public static final String IMAGE_TAG = "WEIR_IMAGE_TAG";
 
-  /** {@link #minioImage}. */
+  /** The environment variable for {@link #minioImage}. */
   public static final String MINIO_IMAGE = "WEIR_MINIO_IMAGE";
 
-  /** {@link #postgresImage}. */
+  /** The environment variable for {@link #postgresImage}. */
   public static final String POSTGRES_IMAGE = "WEIR_POSTGRES_IMAGE";
 
-  /** {@link #redisImage}. */
+  /** The environment variable for {@link #redisImage}. */
   public static final String REDIS_IMAGE = "WEIR_REDIS_IMAGE";
 
-  /** {@link #openSearchImage}. */
+  /** The environment variable for {@link #openSearchImage}. */
   public static final String OPEN_SEARCH_IMAGE = "WEIR_OPENSEARCH_IMAGE";
 
-  /** {@link #watchedNamespaces}, with commas; empty or absent: all. */
+  /**
+   * The environment variable for {@link #watchedNamespaces}, comma-separated. Empty or unset means
+   * all namespaces.
+   */
   public static final String WATCHED_NAMESPACES = "WEIR_WATCHED_NAMESPACES";
 
-  /** {@link #namespace}. */
+  /** The environment variable for {@link #namespace}. */
   public static final String NAMESPACE = "WEIR_NAMESPACE";
 
-  /** {@link #pod}. */
+  /** The environment variable for {@link #pod}. */
   public static final String POD = "WEIR_POD";
 
-  /** {@link #leaderElection}; {@code true} when absent. */
+  /** The environment variable for {@link #leaderElection}. Defaults to {@code true}. */
   public static final String LEADER_ELECTION = "WEIR_LEADER_ELECTION";
 
-  /** {@link #scaleDownWindow}, in seconds. */
+  /** The environment variable for {@link #scaleDownWindow}, in seconds. */
   public static final String SCALE_DOWN_SECONDS = "WEIR_SCALE_DOWN_SECONDS";
 
-  /** {@link #npmRegistry}; empty or absent: none. */
+  /** The environment variable for {@link #npmRegistry}. Empty or unset means no registry. */
   public static final String NPM_REGISTRY = "WEIR_NPM_REGISTRY";
 
   private static final int SCALE_DOWN_SECONDS_DEFAULT = 60;
   private static final int SCALE_DOWN_SECONDS_MAX = 86_400;
 
-  /** What {@link #minioImage} is when nothing else is said. */
+  /** The default for {@link #minioImage}. */
   public static final String MINIO_IMAGE_DEFAULT = "minio/minio:RELEASE.2025-09-07T16-13-09Z";
 
-  /** What {@link #postgresImage} is when nothing else is said. */
+  /** The default for {@link #postgresImage}. */
   public static final String POSTGRES_IMAGE_DEFAULT = "postgres:17";
 
-  /** What {@link #redisImage} is when nothing else is said. */
+  /** The default for {@link #redisImage}. */
   public static final String REDIS_IMAGE_DEFAULT = "redis:8.2";
 
-  /** What {@link #openSearchImage} is when nothing else is said. */
+  /** The default for {@link #openSearchImage}. */
   public static final String OPEN_SEARCH_IMAGE_DEFAULT = "opensearchproject/opensearch:3.8.0";
 
-  /** A defensive copy of the set. */
   public OperatorConfig {
     watchedNamespaces = Set.copyOf(watchedNamespaces);
   }
 
   /**
-   * As the environment of the process says.
+   * Reads the configuration from environment variables.
    *
-   * @throws WeirException INVALID_CONFIGURATION that lists every variable that is missing
+   * @throws WeirException INVALID_CONFIGURATION, listing every missing variable
    */
   public static OperatorConfig of(Map<String, String> environment) {
     List<String> missing = new ArrayList<>();
@@ -115,7 +117,7 @@ public record OperatorConfig(
     if (!missing.isEmpty()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "the operator's environment lacks " + String.join(", ", missing),
+          "required environment variables are not set: " + String.join(", ", missing),
           "set them in the operator's Deployment, as charts/weir does, for example "
               + IMAGE_REPOSITORY
               + "=registry.example.com/weir");
@@ -146,12 +148,12 @@ public record OperatorConfig(
         return address;
       }
     } catch (URISyntaxException e) {
-      // As if it had no host.
+      // Reported below as an invalid URL.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        NPM_REGISTRY + " is \"" + text + "\"",
-        "give an address, for example https://registry.example.com/npm/");
+        NPM_REGISTRY + " has an invalid value \"" + text + "\"",
+        "specify an HTTP or HTTPS URL, for example https://registry.example.com/npm/");
   }
 
   private static int scaleDownSeconds(@Nullable String text) {
@@ -164,12 +166,12 @@ public record OperatorConfig(
         return seconds;
       }
     } catch (NumberFormatException e) {
-      // As if it were too large.
+      // Reported below, like an out-of-range value.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        SCALE_DOWN_SECONDS + " is \"" + text + "\"",
-        "give seconds from 1 to " + SCALE_DOWN_SECONDS_MAX + ", for example 60");
+        SCALE_DOWN_SECONDS + " has an invalid value \"" + text + "\"",
+        "specify a number of seconds from 1 to " + SCALE_DOWN_SECONDS_MAX + ", for example 60");
   }
 
   private static Set<String> namespaces(String text) {

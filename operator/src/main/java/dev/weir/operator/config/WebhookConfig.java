@@ -8,31 +8,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the API server asks before it stores a resource.
+ * The configuration of the admission webhook.
  *
- * @param host that is listened on, {@code 0.0.0.0} in a pod
- * @param port that is listened on
- * @param url by which the API server reaches it, without a path; null: by the Service {@code
- *     weir-operator} in the operator's namespace
+ * @param host the bind address, {@code 0.0.0.0} in a pod
+ * @param port the port to listen on
+ * @param url the URL, without a path, at which the API server reaches the webhook; null to use the
+ *     Service {@code weir-operator} in the operator's namespace
  */
 public record WebhookConfig(String host, int port, @Nullable URI url) {
-  /** That the operator's container listens on for the API server. */
+  /** The default container port of the webhook. */
   public static final int PORT_DEFAULT = 7443;
 
-  /** {@link #host}. */
+  /** The environment variable for {@link #host}. */
   public static final String HOST = "WEIR_WEBHOOK_HOST";
 
-  /** {@link #port}; empty or absent: there is no webhook. */
+  /** The environment variable for {@link #port}. Empty or unset disables the webhook. */
   public static final String PORT = "WEIR_WEBHOOK_PORT";
 
-  /** {@link #url}, for an operator that runs outside of the cluster. */
+  /** The environment variable for {@link #url}, for an operator that runs outside the cluster. */
   public static final String URL = "WEIR_WEBHOOK_URL";
 
   private static final String HOST_DEFAULT = "0.0.0.0";
   private static final int PORT_MAX = 65_535;
 
   /**
-   * As the environment of the process says.
+   * Reads the configuration from environment variables. Returns null if the webhook is disabled.
    *
    * @throws WeirException INVALID_CONFIGURATION
    */
@@ -53,12 +53,12 @@ public record WebhookConfig(String host, int port, @Nullable URI url) {
         return port;
       }
     } catch (NumberFormatException e) {
-      // As if it were too large.
+      // Reported below, like an out-of-range value.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        PORT + " is \"" + text + "\"",
-        "give a port from 1 to " + PORT_MAX + ", for example " + PORT_DEFAULT);
+        PORT + " has an invalid value \"" + text + "\"",
+        "specify a port from 1 to " + PORT_MAX + ", for example " + PORT_DEFAULT);
   }
 
   private static URI url(String text) {
@@ -68,11 +68,11 @@ public record WebhookConfig(String host, int port, @Nullable URI url) {
         return url;
       }
     } catch (URISyntaxException e) {
-      // As if it were another scheme.
+      // Reported below as an invalid URL.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        URL + " is \"" + text + "\"",
-        "give one that begins with https, for example https://192.0.2.7:" + PORT_DEFAULT);
+        URL + " has an invalid value \"" + text + "\"",
+        "specify an https URL, for example https://192.0.2.7:" + PORT_DEFAULT);
   }
 }

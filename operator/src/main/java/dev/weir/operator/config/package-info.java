@@ -1,4 +1,4 @@
-/** What the operator is told. */
+/** The operator's configuration. */
 @NullMarked
 package dev.weir.operator.config;
 

@@ -8,12 +8,15 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;
 import org.jspecify.annotations.Nullable;
 
-/** The files that an operator in a cluster can bring. Thread-safe. */
+/**
+ * Fetches the source files of Tables for an operator in a cluster, where only npm sources can be
+ * downloaded. Thread-safe.
+ */
 public final class ClusterFiles implements LoadFiles {
   private final @Nullable NpmRegistry npm;
 
   /**
-   * @param npm null when the operator was told of none
+   * @param npm the npm registry; null if none is configured
    */
   public ClusterFiles(@Nullable NpmRegistry npm) {
     this.npm = npm;
@@ -27,9 +30,9 @@ public final class ClusterFiles implements LoadFiles {
       case LoadLocation.LocalFile wanted ->
           throw new WeirException(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
-              "The source " + source + " is a file beside the resource, which no cluster sees.",
-              "Put it into the warehouse's bucket and write bucket:KEY, or load it with ./weir"
-                  + " load.");
+              "The source " + source + " is a local file, which the operator cannot read.",
+              "Upload the file to the warehouse's bucket and use bucket:KEY, or load it"
+                  + " with ./weir load.");
     };
   }
 
@@ -37,8 +40,10 @@ public final class ClusterFiles implements LoadFiles {
     if (npm == null) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "The source " + source + " is in an npm registry, and the operator knows none.",
-          "Set npmRegistry in the values of its chart, or load the file with ./weir load.");
+          "The source "
+              + source
+              + " is in an npm registry, but the operator has no registry configured.",
+          "Set npmRegistry in the operator's Helm values, or load the file with ./weir " + "load.");
     }
     return npm;
   }

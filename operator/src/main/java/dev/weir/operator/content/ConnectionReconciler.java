@@ -10,7 +10,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 
-/** Makes Connections true. */
+/** Reconciles Connections. */
 @ControllerConfiguration(
     name = "connection",
     fieldManager = Labels.OPERATOR,
@@ -18,12 +18,14 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 public final class ConnectionReconciler
     extends ContentReconciler<Connection, ConnectionSpec, ConnectionStatus> {
 
-  /** Reaches Warehouses through {@code apis}. */
   public ConnectionReconciler(WarehouseApis apis) {
     super(apis, ConnectionStatus.class, ConnectionSpec::warehouseRef, Connection::new);
   }
 
-  /** Its pods see the secret some time later; until then the status says that it is missing. */
+  /**
+   * Publishes the Connection's credentials, then reconciles it. Pods see the mounted Secret after a
+   * delay; until then the status reports it as missing.
+   */
   @Override
   public UpdateControl<Connection> reconcile(Connection resource, Context<Connection> context) {
     context

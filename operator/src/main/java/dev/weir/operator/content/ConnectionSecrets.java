@@ -17,16 +17,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the secrets of Connections to gateways and compute nodes, and to no other pod: in one
- * Secret that these mount, so that none of them starts again for a new Connection. Each Connection
- * owns its entries in it, by server-side apply.
+ * Distributes the credentials of Connections to gateways and compute nodes, and to no other pods.
+ * All credentials are in one mounted Secret, so adding a Connection restarts no pod. Each
+ * Connection owns its entries through server-side apply.
  */
 final class ConnectionSecrets {
   private static final String[] KEYS = {"username", "password", "ca.crt"};
 
   private ConnectionSecrets() {}
 
-  /** Makes the entries of a Connection what they should be. */
+  /** Applies a Connection's entries if they are missing or outdated. */
   static void keep(KubernetesClient client, Connection connection, Warehouse warehouse) {
     var ref = connection.getSpec().secretRef();
     String namespace = connection.namespaceOrDefault();
@@ -44,7 +44,7 @@ final class ConnectionSecrets {
     }
   }
 
-  /** Takes the entries of a Connection out again. */
+  /** Removes a Connection's entries. */
   static void remove(KubernetesClient client, Connection connection, Warehouse warehouse) {
     Secret empty = desired(connection, warehouse, null);
     if (client.resource(empty).get() != null) {
@@ -63,10 +63,11 @@ final class ConnectionSecrets {
   }
 
   /**
-   * The Secret with the entries of one Connection. With them goes the host that they are for, and
-   * nodes send them to no other. Pure.
+   * Builds the Secret with the entries of one Connection. The entries include the Connection's
+   * host, and nodes send the credentials to no other host.
    *
-   * @param source that the Connection names; null: it names none, or it is not there
+   * @param source the Secret that the Connection references; null if it references none or the
+   *     Secret does not exist
    */
   static Secret desired(Connection connection, Warehouse warehouse, @Nullable Secret source) {
     Map<String, String> data = new TreeMap<>();

@@ -19,25 +19,25 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What becomes of content in the Warehouse that it names. Reconcilers make it true; the webhook
- * asks what they would say. Thread-safe.
+ * Applies content resources to the Warehouse that they reference. The reconcilers apply them, and
+ * the webhook uses the same pipeline as a dry run. Thread-safe.
  */
 public final class ContentPipeline {
-  /** A copy of the resource in itself, by {@code kubectl apply}. */
+  /** The annotation in which {@code kubectl apply} stores a copy of the resource. */
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private final WarehouseApis apis;
   private final KubernetesClient client;
 
-  /** Finds through {@code client} what resources name. */
+  /** Resolves references between resources through {@code client}. */
   public ContentPipeline(WarehouseApis apis, KubernetesClient client) {
     this.apis = apis;
     this.client = client;
   }
 
   /**
-   * Metadata without what the API server keeps of it for itself: the Warehouse stores what a person
-   * wrote. Pure.
+   * Returns the metadata without the API server's bookkeeping fields, so that the Warehouse stores
+   * only user-supplied metadata.
    */
   public static ObjectMeta written(ObjectMeta own) {
     Map<String, String> annotations = new LinkedHashMap<>();
@@ -55,17 +55,17 @@ public final class ContentPipeline {
   }
 
   /**
-   * One attempt to make a resource true.
+   * Makes one attempt to apply a resource.
    *
-   * @param resource with metadata as they were written
-   * @param name of its Warehouse
-   * @param named the Warehouse, if it is there
+   * @param resource the resource, with user-supplied metadata only
+   * @param name the name of its Warehouse
+   * @param named the Warehouse, if it exists
    */
   Applied apply(WeirResource<?, ?> resource, String name, Optional<Warehouse> named, Instant now) {
     return through(resource, name, named, now, appliers -> appliers.apply(resource, now));
   }
 
-  /** What {@link #apply} would come to, without a write. */
+  /** Returns the result that {@link #apply} would have, without writing anything. */
   public Applied check(
       WeirResource<?, ?> resource, String name, Optional<Warehouse> named, Instant now) {
     return through(resource, name, named, now, appliers -> appliers.check(resource, now));
@@ -80,28 +80,31 @@ public final class ContentPipeline {
     String what = "spec.warehouseRef: Warehouse \"" + name + "\"";
     if (named.isEmpty()) {
       return ContentAppliers.postpone(
-          resource, Reason.REFERENCE_NOT_FOUND, what + " is not there", now);
+          resource, Reason.REFERENCE_NOT_FOUND, what + " does not exist", now);
     }
     return Serving.of(named.get())
         ? act.apply(appliers(named.get()))
         : ContentAppliers.postpone(
             resource,
             Reason.REFERENCE_NOT_READY,
-            what + " takes no requests yet; its status says why",
+            what + " is not serving requests yet; see its status for the reason",
             now);
   }
 
-  /** Undoes what a resource made; what happened, for a person. */
+  /**
+   * Deletes the objects that a resource created and returns a human-readable description of the
+   * outcome.
+   */
   String delete(WeirResource<?, ?> resource, Warehouse named) {
     return appliers(named).delete(resource);
   }
 
-  /** The REST API of a Warehouse. */
+  /** Returns the REST client for a Warehouse. */
   WeirApi api(Warehouse of) {
     return apis.of(of);
   }
 
-  /** What makes resources true in a Warehouse. */
+  /** Returns the appliers for a Warehouse. */
   ContentAppliers appliers(Warehouse of) {
     return new ContentAppliers(apis.of(of), lookup(of));
   }

@@ -28,18 +28,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes resources of one content kind true. All kinds are reconciled alike: what differs, the
- * appliers know. A finalizer stays until what the resource made in its Warehouse is undone, or the
- * Warehouse itself is gone.
+ * The base reconciler for content kinds; the appliers hold the kind-specific logic. A finalizer
+ * remains until the resource's objects are deleted from its Warehouse, or the Warehouse itself is
+ * deleted.
  */
 abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends WeirStatus>
     implements Reconciler<R>, Cleaner<R> {
-  /** Kept on every content resource while it exists. */
+  /** The finalizer on every content resource. */
   static final String FINALIZER = "weir.dev/content";
 
   private static final Logger LOG = LoggerFactory.getLogger(ContentReconciler.class);
 
-  /** Until a Warehouse that does not answer is asked again to delete something. */
+  /** The delay before retrying a deletion that the Warehouse did not complete. */
   private static final Duration DELETE_RETRY = Duration.ofSeconds(5);
 
   private final WarehouseApis apis;
@@ -85,7 +85,8 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
               interim -> StatusPatch.interim(context, resource, interim, empty));
     }
     T status = statusType.cast(applied.status());
-    // A poll that meets a restarting Warehouse can fail for these reasons; the next one recovers.
+    // Keep polling after these failures too: a poll that hits a restarting Warehouse can cause
+    // them, and the next poll recovers.
     boolean polled =
         applied.isReady()
             || applied.hasReason(Reason.APPLY_FAILED)
@@ -96,10 +97,10 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   }
 
   /**
-   * The delay until the Warehouse is polled for changes that no watch reports; null to wait for the
-   * next resync.
+   * Returns the delay before the Warehouse is polled for changes that no watch reports, or null to
+   * wait for the next resync.
    *
-   * @param resource with its previous status
+   * @param resource the resource with its previous status
    */
   @Nullable Duration again(R resource, T status, Instant now) {
     return null;
@@ -114,11 +115,11 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   }
 
   /**
-   * Fetches what a resource is to be filled with: nothing, for most kinds.
+   * Loads the resource's initial data. Does nothing for most kinds.
    *
-   * @param applied how it was made true
-   * @param interim stores a status while this goes on
-   * @return how all of it ended
+   * @param applied the result of applying the resource
+   * @param interim stores intermediate statuses during the load
+   * @return the final result
    */
   Applied load(
       R resource, Applied applied, ContentPipeline pipeline, Warehouse named, Consumer<T> interim) {
@@ -135,7 +136,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
     if (named.isEmpty() || named.get().getMetadata().getDeletionTimestamp() != null) {
       apis.forget(
           resource.getMetadata().getNamespace(), warehouse.apply(resource.getSpec()).name());
-      LOG.info("forgotten {}: its Warehouse is gone", resource.label());
+      LOG.info("skipping cleanup of {}: its Warehouse was deleted", resource.label());
       return DeleteControl.defaultDelete();
     }
     try {

@@ -6,7 +6,7 @@ import dev.weir.crds.dashboard.DashboardStatus;
 import dev.weir.operator.apply.Labels;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 
-/** Makes Dashboards true. */
+/** Reconciles Dashboards. */
 @ControllerConfiguration(
     name = "dashboard",
     fieldManager = Labels.OPERATOR,
@@ -14,7 +14,6 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 public final class DashboardReconciler
     extends ContentReconciler<Dashboard, DashboardSpec, DashboardStatus> {
 
-  /** Reaches Warehouses through {@code apis}. */
   public DashboardReconciler(WarehouseApis apis) {
     super(apis, DashboardStatus.class, DashboardSpec::warehouseRef, Dashboard::new);
   }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Makes Notebooks true. */
+/** Reconciles Notebooks. */
 @ControllerConfiguration(
     name = "notebook",
     fieldManager = Labels.OPERATOR,

@@ -11,7 +11,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Makes Reports true. */
+/** Reconciles Reports. */
 @ControllerConfiguration(
     name = "report",
     fieldManager = Labels.OPERATOR,

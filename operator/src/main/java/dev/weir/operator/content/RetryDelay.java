@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When to try again: the longer a resource has not been ready, the less often. It needs no memory,
- * so that a restart of the operator does not begin anew. Pure.
+ * Computes a retry delay that grows with the time a resource has not been ready. It is derived from
+ * the status alone, so an operator restart does not reset the backoff.
  */
 final class RetryDelay {
   private static final Duration MIN = Duration.ofSeconds(2);

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The delay until the last run of a report or notebook is polled: no watch reports it. Pure. */
+/**
+ * Computes the delay before polling for the last run of a report or notebook, which no watch
+ * reports.
+ */
 final class RunDelay {
-  /** Most runs end within this time; the next poll finds a longer one. */
+  /** Most runs finish within this time; a later poll picks up longer ones. */
   private static final Duration TYPICAL_RUN = Duration.ofSeconds(5);
 
   /** Bounds the delay for long runs and for runs that a load or a user starts. */
@@ -15,7 +18,7 @@ final class RunDelay {
   private RunDelay() {}
 
   /**
-   * @param nextRunTime from the status; null without a schedule
+   * @param nextRunTime the next run time from the status; null if there is no schedule
    */
   static Duration after(@Nullable String nextRunTime, Instant now) {
     if (nextRunTime == null) {

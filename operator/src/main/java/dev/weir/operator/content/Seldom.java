@@ -3,7 +3,10 @@ package dev.weir.operator.content;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Passes on the first of what comes, and then one in every two seconds. For one thread. */
+/**
+ * A consumer that forwards the first value and then at most one value every two seconds, dropping
+ * the rest. Not thread-safe.
+ */
 final class Seldom<T> implements Consumer<T> {
   private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 

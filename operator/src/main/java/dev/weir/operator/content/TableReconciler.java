@@ -14,13 +14,16 @@ import java.time.Instant;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** Makes Tables true, and loads what they name while they are empty. */
+/** Reconciles Tables, and loads a table's source file while the table is empty. */
 @ControllerConfiguration(
     name = "table",
     fieldManager = Labels.OPERATOR,
     finalizerName = ContentReconciler.FINALIZER)
 public final class TableReconciler extends ContentReconciler<Table, TableSpec, TableStatus> {
-  /** At once: each takes a thread of the operator, disk, and much of its Warehouse. */
+  /**
+   * The maximum number of concurrent loads. Each uses an operator thread, disk space and much of
+   * its Warehouse's capacity.
+   */
   private static final int LOADS_MAX = 2;
 
   /** How often the row count is refreshed while it changes. */
@@ -32,9 +35,8 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
   private final Semaphore loads = new Semaphore(LOADS_MAX);
 
   /**
-   * Reaches Warehouses through {@code apis}.
-   *
-   * @param files that Tables name
+   * @param apis provides the REST clients of Warehouses
+   * @param files fetches the source files that Tables reference
    */
   public TableReconciler(WarehouseApis apis, LoadFiles files) {
     super(apis, TableStatus.class, TableSpec::warehouseRef, Table::new);

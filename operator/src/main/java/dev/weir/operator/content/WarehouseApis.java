@@ -22,11 +22,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The REST API of each Warehouse, with its administrator's token. Thread-safe. */
+/**
+ * Caches a REST client for each Warehouse, authenticated with its administrator's token.
+ * Thread-safe.
+ */
 public final class WarehouseApis implements AutoCloseable {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
-  /** How long a token and a certificate are remembered: what was exchanged works after that. */
+  /**
+   * How long a token and a certificate are cached. Rotated credentials take effect after this time.
+   */
   private static final Duration REMEMBERED = Duration.ofSeconds(15);
 
   private final KubernetesClient client;
@@ -37,7 +42,7 @@ public final class WarehouseApis implements AutoCloseable {
   /**
    * Reads tokens through {@code client}, which the caller closes.
    *
-   * @param identities what the operator is for the parts of a Warehouse
+   * @param identities provides the operator's TLS identity for a Warehouse
    */
   public WarehouseApis(
       KubernetesClient client,
@@ -48,7 +53,7 @@ public final class WarehouseApis implements AutoCloseable {
     this.identities = identities;
   }
 
-  /** That of a Warehouse. Nothing is asked of it yet. */
+  /** Returns the client for a Warehouse, without making a request. */
   public WeirApi of(Warehouse warehouse) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     Key key = new Key(names, addresses.web(names), AdminToken.of(warehouse));
@@ -59,7 +64,8 @@ public final class WarehouseApis implements AutoCloseable {
     WarehouseNames names = wanted.names();
     AtomicReference<TlsIdentity> identity = new AtomicReference<>();
     boolean tls = "https".equals(wanted.address().getScheme());
-    // A request asks for the token before it connects.
+    // Each request fetches the token before it connects, so the TLS identity is refreshed along
+    // with it.
     RememberedToken token =
         new RememberedToken(
             () -> {
@@ -76,7 +82,7 @@ public final class WarehouseApis implements AutoCloseable {
         tls ? new PartTls(identity::get).context() : null);
   }
 
-  /** Forgets a Warehouse that is gone. */
+  /** Closes and evicts the clients of a deleted Warehouse. */
   public void forget(String namespace, String name) {
     WarehouseNames names = new WarehouseNames(namespace, name);
     apis.keySet().stream()
@@ -98,8 +104,8 @@ public final class WarehouseApis implements AutoCloseable {
     if (encoded == null) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "Secret \"" + token.name() + "\" with the administrator's token is not there yet",
-          "the operator makes it with the Warehouse; this is tried again");
+          "Secret \"" + token.name() + "\" with the administrator's token does not exist yet",
+          "the operator creates it with the Warehouse and will retry");
     }
     return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8).strip();
   }
@@ -112,7 +118,7 @@ public final class WarehouseApis implements AutoCloseable {
 
   private record Key(WarehouseNames names, URI address, SecretKeyRef token) {}
 
-  /** A token that is read again when it is old. */
+  /** A cached token that is read again when it expires. */
   private static final class RememberedToken implements Supplier<String> {
     private final Supplier<String> source;
     private final long nanos;

@@ -6,7 +6,7 @@ import dev.weir.crds.role.WarehouseRoleStatus;
 import dev.weir.operator.apply.Labels;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 
-/** Makes WarehouseRoles true. */
+/** Reconciles WarehouseRoles. */
 @ControllerConfiguration(
     name = "warehouserole",
     fieldManager = Labels.OPERATOR,
@@ -14,7 +14,6 @@ import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 public final class WarehouseRoleReconciler
     extends ContentReconciler<WarehouseRole, WarehouseRoleSpec, WarehouseRoleStatus> {
 
-  /** Reaches Warehouses through {@code apis}. */
   public WarehouseRoleReconciler(WarehouseApis apis) {
     super(apis, WarehouseRoleStatus.class, WarehouseRoleSpec::warehouseRef, WarehouseRole::new);
   }

@@ -1,4 +1,6 @@
-/** Makes content true in its Warehouse, through the appliers that the laptop uses too. */
+/**
+ * Reconciles content resources into their Warehouse, using the same appliers as standalone mode.
+ */
 @NullMarked
 package dev.weir.operator.content;
 

@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The disks of a StatefulSet's pods, as a resource wants them. Pure.
+ * The desired volumes of a StatefulSet's pods. Performs no I/O.
  *
- * @param path field of the resource that says so
- * @param set name of the StatefulSet
- * @param wanted template of the claims; without a storage class they keep theirs
+ * @param path the path of the resource field that configures them
+ * @param set the name of the StatefulSet
+ * @param wanted the desired claim template; if it has no storage class, existing claims keep theirs
  */
 public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted) {
 
-  /** The StatefulSet; empty while there is none, and so no disk. */
+  /** Returns the live StatefulSet, or empty if none with volume claims exists yet. */
   Optional<StatefulSet> live(Observed seen) {
     return seen.find(StatefulSet.class, set)
         .filter(found -> !found.getSpec().getVolumeClaimTemplates().isEmpty());
@@ -27,7 +27,9 @@ public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted
     return live.getSpec().getVolumeClaimTemplates().getFirst();
   }
 
-  /** Why pods that have their disks cannot have these; empty when they can. */
+  /**
+   * Returns why the existing volumes cannot be changed to the desired ones, or empty if they can.
+   */
   public Optional<String> problem(Observed seen) {
     return live(seen).flatMap(found -> problem(template(found)));
   }
@@ -35,19 +37,20 @@ public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted
   private Optional<String> problem(PersistentVolumeClaim claim) {
     if (bytes(wanted).compareTo(bytes(claim)) < 0) {
       return Optional.of(
-          "%s.size: the disks of %s have %s and cannot shrink to %s; set it back"
+          "%s.size: the volumes of %s have size %s and cannot shrink to %s; revert the change"
               .formatted(path, set, size(claim), size()));
     }
     String storageClass = wanted.getSpec().getStorageClassName();
     if (storageClass != null && !storageClass.equals(claim.getSpec().getStorageClassName())) {
       return Optional.of(
-          "%s.storageClassName: the disks of %s are of class %s and stay so; set it back"
+          ("%s.storageClassName: the volumes of %s use storage class %s, which cannot "
+                  + "be changed; revert the change")
               .formatted(path, set, claim.getSpec().getStorageClassName()));
     }
     return Optional.empty();
   }
 
-  /** Whether claims of that template are not as they would be made now. */
+  /** Returns whether the template is smaller than desired or lacks a desired annotation. */
   boolean differ(PersistentVolumeClaim template) {
     return areLarger(template)
         || !annotations(template).entrySet().containsAll(annotations().entrySet());

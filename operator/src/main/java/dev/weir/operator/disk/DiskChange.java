@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes disks larger under running pods, and gives those of an earlier version the annotations of
- * new ones. Kubernetes lets a claim change so, and no template of claims: so the claims change, and
- * the StatefulSet is deleted without its pods and made again, which then takes them back. Cut off
- * anywhere, the next reconcile goes on.
+ * Expands the volumes of running pods, and adds current annotations to claims created by earlier
+ * versions. Kubernetes allows these changes on a claim but not on a claim template, so the claims
+ * are patched and the StatefulSet is deleted with its pods orphaned; the recreated set adopts them.
+ * If interrupted at any point, the next reconcile resumes.
  */
 public final class DiskChange {
   private static final Logger LOG = LoggerFactory.getLogger(DiskChange.class);
@@ -31,10 +31,10 @@ public final class DiskChange {
   private DiskChange() {}
 
   /**
-   * Changes disks that are not as they are wanted.
+   * Updates the volumes that differ from the desired state.
    *
-   * @return whether a StatefulSet is on its way out: nothing is to be applied before it is gone
-   * @throws KubernetesClientException when the storage class does not let them grow
+   * @return whether a StatefulSet is being deleted; nothing may be applied until it is gone
+   * @throws KubernetesClientException if the storage class does not allow expansion
    */
   public static boolean make(KubernetesClient client, List<ClaimedDisks> wanted, Observed seen) {
     boolean leaving = false;
@@ -45,7 +45,7 @@ public final class DiskChange {
       }
       boolean left = live.getMetadata().getDeletionTimestamp() != null;
       if (!left && disks.differ(ClaimedDisks.template(live))) {
-        LOG.info("change disks of={} size={}", disks.set(), disks.size());
+        LOG.info("updating volumes of={} size={}", disks.set(), disks.size());
         change(client, disks, live);
         left = true;
       }
@@ -68,11 +68,14 @@ public final class DiskChange {
       }
     }
     var unused = client.resource(live).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-    // No disk yet, and so no data. Not earlier: the old set would claim them as they were.
+    // Unbound claims hold no data. Delete them only now, because the old StatefulSet would recreate
+    // them unchanged.
     unbound.forEach(Resource::delete);
   }
 
-  /** A merge patch. Disks that somebody has made larger than wanted stay so. */
+  /**
+   * Builds the merge patch for a claim. A claim that is already larger than desired keeps its size.
+   */
   private static String change(ClaimedDisks disks, PersistentVolumeClaim found) {
     Map<String, Object> change = new LinkedHashMap<>();
     change.put("metadata", Map.of("annotations", disks.annotations()));
@@ -83,9 +86,7 @@ public final class DiskChange {
     return Serialization.asJson(change);
   }
 
-  /**
-   * What the API server would say to larger disks; empty when it lets them grow. Changes nothing.
-   */
+  /** Dry-runs the expansion and returns the API server's objection, or empty if it is allowed. */
   public static Optional<String> refusal(
       KubernetesClient client, ClaimedDisks disks, Observed seen) {
     StatefulSet live = disks.live(seen).orElse(null);
@@ -100,7 +101,8 @@ public final class DiskChange {
         } catch (KubernetesClientException e) {
           String said = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
           return Optional.of(
-              "%s.size: the disks of %s cannot grow to %s; set it back, or let their storage class expand volumes: %s"
+              ("%s.size: the volumes of %s cannot grow to %s; revert the change, or "
+                      + "enable volume expansion in their storage class: %s")
                   .formatted(disks.path(), disks.set(), disks.size(), said));
         }
       }

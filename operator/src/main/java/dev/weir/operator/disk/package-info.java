@@ -1,4 +1,4 @@
-/** Disks that pods have: which changes they can take, and how they are made. */
+/** Validates and applies changes to the persistent volumes of pods. */
 @NullMarked
 package dev.weir.operator.disk;
 

@@ -29,11 +29,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The objects of an installation, without the custom resource definitions: what the Helm chart
- * makes of the same settings. Pure.
+ * Builds the objects of an operator installation, excluding the CRDs. The Helm chart renders the
+ * same objects from the same settings. Has no side effects.
  */
 public final class InstallManifest {
-  /** What the operator's objects are called. */
+  /** The name of the operator's objects. */
   public static final String NAME = Labels.OPERATOR;
 
   private static final Map<String, String> SELECTOR = Map.of("app.kubernetes.io/name", NAME);
@@ -44,7 +44,7 @@ public final class InstallManifest {
 
   private InstallManifest() {}
 
-  /** In the order in which they are applied. */
+  /** Returns the objects in the order in which they are applied. */
   public static List<HasMetadata> of(InstallSettings settings) {
     String namespace = settings.namespace();
     List<HasMetadata> objects = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class InstallManifest {
               watched ->
                   objects.addAll(
                       rights(NAME, watched, namespace, Permissions.inWatchedNamespaces())));
-      if (settings.webhook()) { // who wants none wants no cluster role either
+      if (settings.webhook()) { // disabling the webhook also opts out of all ClusterRoles
         objects.addAll(
             everywhere(FINALIZERS + "-" + namespace, namespace, Permissions.ofFinalizers()));
       }

@@ -4,20 +4,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs from installation to installation.
+ * The settings of an operator installation.
  *
- * @param namespace of the operator
- * @param image of the operator, with tag
- * @param dataPlaneRepository image of the data plane, without tag
- * @param dataPlaneTag its tag
- * @param minioImage of object stores that the operator runs; null: its default
- * @param postgresImage of databases that the operator runs; null: its default
- * @param redisImage of every Redis that the operator runs; null: its default
- * @param openSearchImage of every OpenSearch that the operator runs; null: its default
- * @param npmRegistry where {@code npm:} sources of Tables are; null: nowhere
- * @param watchedNamespaces whose resources are made true; empty: all
- * @param replicas of the operator; one of them reconciles
- * @param webhook whether the API server asks the operator before it stores a resource
+ * @param namespace the operator's namespace
+ * @param image the operator image, with tag
+ * @param dataPlaneRepository the data plane image, without tag
+ * @param dataPlaneTag the data plane image tag
+ * @param minioImage the image of managed object stores; null for the default
+ * @param postgresImage the image of managed databases; null for the default
+ * @param redisImage the image of managed Redis servers; null for the default
+ * @param openSearchImage the image of managed OpenSearch servers; null for the default
+ * @param npmRegistry the registry for {@code npm:} sources of Tables; null if there is none
+ * @param watchedNamespaces the namespaces to reconcile; empty for all
+ * @param replicas the number of operator replicas; only the leader reconciles
+ * @param webhook whether to install the admission webhook
  */
 public record InstallSettings(
     String namespace,
@@ -33,7 +33,6 @@ public record InstallSettings(
     int replicas,
     boolean webhook) {
 
-  /** A defensive copy of the set. */
   public InstallSettings {
     watchedNamespaces = Set.copyOf(watchedNamespaces);
   }
