@@ -1,4 +1,4 @@
-/** Makes the custom resources of Weir true in a Kubernetes cluster, and keeps them so. */
+/** The Kubernetes operator that reconciles Weir's custom resources. */
 @NullMarked
 package dev.weir.operator;
 

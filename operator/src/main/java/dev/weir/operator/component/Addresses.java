@@ -7,30 +7,34 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Where the operator calls the parts of a Warehouse. Thread-safe. */
+/**
+ * Resolves the addresses at which the operator calls the components of a Warehouse. Thread-safe.
+ */
 public interface Addresses {
 
   /**
-   * A host and a port.
+   * A TCP endpoint.
    *
-   * @param host name or address
-   * @param port of TCP
+   * @param host a host name or IP address
    */
   record HostPort(String host, int port) {}
 
-  /** MetaService of one member. */
+  /** Returns the MetaService address of a member. */
   HostPort metaService(WarehouseNames names, int ordinal);
 
-  /** The log of one member, as the other members reach it. */
+  /** Returns the Raft address of a member, as the other members reach it. */
   HostPort metaLog(WarehouseNames names, int ordinal);
 
-  /** The web app's REST API. */
+  /** Returns the URL of the web component's REST API. */
   URI web(WarehouseNames names);
 
-  /** Where the ready gateways take calls of other parts; empty when the lookup fails. */
+  /**
+   * Returns the internal gRPC addresses of the ready gateways, or an empty list if the lookup
+   * fails.
+   */
   List<HostPort> gateways(WarehouseNames names);
 
-  /** The DNS names of the Services, for an operator that runs in the cluster. */
+  /** Returns the Services' DNS names, for an operator that runs in the cluster. */
   static Addresses inCluster() {
     return new Addresses() {
       @Override

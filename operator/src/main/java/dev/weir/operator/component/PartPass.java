@@ -6,17 +6,18 @@ import dev.weir.operator.component.Addresses.HostPort;
 import io.grpc.netty.NettyChannelBuilder;
 
 /**
- * What the operator needs to call the parts of one Warehouse.
+ * The credentials with which the operator calls the components of one Warehouse.
  *
- * @param token that the parts share
- * @param tls with the operator's certificate, as it was when this was read
+ * @param token the token that the components share
+ * @param tls the TLS configuration with the operator's certificate at the time it was read
  */
 public record PartPass(PartToken token, PartTls tls) {
 
   /**
-   * A channel to one part. Each call carries the token.
+   * Returns a channel builder for a component. Each call carries the token.
    *
-   * @param name host name that the part's certificate must have, whatever its address
+   * @param name the host name that the component's certificate must contain, regardless of its
+   *     address
    */
   public NettyChannelBuilder channel(HostPort at, String name) {
     return NettyChannelBuilder.forAddress(at.host(), at.port(), PartTls.ofClient(tls))

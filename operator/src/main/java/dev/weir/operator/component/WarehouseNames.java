@@ -5,14 +5,14 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
 
 /**
- * Names of the objects that the operator makes for a Warehouse, and the addresses of its parts.
- * Pure.
+ * The names of the objects that the operator creates for a Warehouse, and the addresses of its
+ * components. Immutable.
  *
- * @param namespace of the Warehouse
- * @param name of the Warehouse
+ * @param namespace the Warehouse's namespace
+ * @param name the Warehouse's name
  */
 public record WarehouseNames(String namespace, String name) {
-  /** Components, as labels name them. */
+  /** The component label value of meta. The constants that follow name the other components. */
   public static final String META = "meta";
 
   public static final String GATEWAY = "gateway";
@@ -23,13 +23,13 @@ public record WarehouseNames(String namespace, String name) {
   public static final String REDIS = "redis";
   public static final String SEARCH = "search";
 
-  /** The volume that a pod writes to; the claims of its disks are called after it. */
+  /** The name of a pod's data volume, which is also the prefix of its claim names. */
   public static final String DATA = "data";
 
   /** The component of a ComputeCluster's nodes. */
   public static final String COMPUTE = "compute";
 
-  /** The operator, which calls the parts and so has a certificate like them. */
+  /** The operator, which calls the components and therefore also has a certificate. */
   public static final String OPERATOR = "operator";
 
   public static final int STORAGE_PORT = 9000;
@@ -37,35 +37,36 @@ public record WarehouseNames(String namespace, String name) {
   public static final int REDIS_PORT = 6379;
   public static final int SEARCH_PORT = 9200;
 
-  /** Name of the bucket, the database and its user, where the operator runs these services. */
+  /** The name of the bucket, database and database user in managed services. */
   public static final String OWN = "weir";
 
-  /** The names for {@code warehouse}. */
   public static WarehouseNames of(Warehouse warehouse) {
     return new WarehouseNames(warehouse.namespaceOrDefault(), warehouse.getMetadata().getName());
   }
 
-  /** Labels of the Warehouse's objects. */
+  /** Returns the labels of the Warehouse's objects. */
   public Labels labels() {
     return new Labels("Warehouse", name, name);
   }
 
-  /** The catalog's StatefulSet, and the Service of its members that are ready. */
+  /** Returns the name of the meta StatefulSet and of the Service for its ready members. */
   public String meta() {
     return name + "-meta";
   }
 
-  /** The pod of a member. */
+  /** Returns the pod name of a meta member. */
   public String metaPod(int ordinal) {
     return meta() + "-" + ordinal;
   }
 
-  /** The claim of a member's disk. */
+  /** Returns the name of a meta member's PersistentVolumeClaim. */
   public String metaDisk(int ordinal) {
     return DATA + "-" + metaPod(ordinal);
   }
 
-  /** The Service that gives every member a name of its own, ready or not. */
+  /**
+   * Returns the name of the headless Service that gives each meta member a DNS name, ready or not.
+   */
   public String metaMembers() {
     return name + "-meta-members";
   }
@@ -74,7 +75,7 @@ public record WarehouseNames(String namespace, String name) {
     return name + "-meta-group";
   }
 
-  /** The host name of a member; it stays when the pod is made again. */
+  /** Returns the host name of a meta member, which is stable across pod restarts. */
   public String metaMemberHost(int ordinal) {
     return metaPod(ordinal) + "." + host(metaMembers());
   }
@@ -83,7 +84,7 @@ public record WarehouseNames(String namespace, String name) {
     return name + "-gateway";
   }
 
-  /** The web app's Deployment and Service. */
+  /** Returns the name of the web Deployment and Service. */
   public String web() {
     return name + "-web";
   }
@@ -116,42 +117,50 @@ public record WarehouseNames(String namespace, String name) {
     return name + "-admin";
   }
 
-  /** The Secret with the token that the parts share. */
+  /** Returns the name of the Secret with the token that the components share. */
   public String partsSecret() {
     return name + "-parts";
   }
 
-  /** The Secret with what its Connections need to reach their databases. */
+  /** Returns the name of the Secret with the credentials of the Warehouse's Connections. */
   public String connectionsSecret() {
     return name + "-connections";
   }
 
-  /** The Secret with the authority that signs the parts' certificates; no pod mounts it. */
+  /**
+   * Returns the name of the Secret with the CA that signs component certificates. No pod mounts it.
+   */
   public String authoritySecret() {
     return partsSecret() + "-authority";
   }
 
-  /** The Secret with the certificate of a part, or of the operator. */
+  /** Returns the name of the Secret with the certificate of a component or of the operator. */
   public String tlsSecret(String component) {
     return partsSecret() + "-" + component;
   }
 
-  /** The host name in the certificate of every meta pod, whatever address it is called at. */
+  /**
+   * Returns the host name in every meta pod's certificate, regardless of the address used to reach
+   * it.
+   */
   public String metaName() {
     return host(meta());
   }
 
-  /** The host name in the certificate of every gateway, whatever address it is called at. */
+  /**
+   * Returns the host name in every gateway's certificate, regardless of the address used to reach
+   * it.
+   */
   public String gatewayName() {
     return host(gatewayPods());
   }
 
-  /** The host name in the certificate of every compute node; there is no Service of this name. */
+  /** Returns the host name in every compute node's certificate. No Service has this name. */
   public String computeName() {
     return host(name + "-" + COMPUTE);
   }
 
-  /** Where gRPC clients find MetaService. */
+  /** Returns the gRPC target of MetaService. */
   public String metaTarget() {
     return "dns:///" + host(meta()) + ":" + PodEnvironment.META_PORT;
   }
@@ -160,42 +169,47 @@ public record WarehouseNames(String namespace, String name) {
     return https(meta());
   }
 
-  /** The ConfigMap that tells gateways which ComputeClusters there are. */
+  /** Returns the name of the ConfigMap that lists the ComputeClusters for gateways. */
   public String clusters() {
     return name + "-clusters";
   }
 
-  /** The Service with the addresses of all gateways that are ready. */
+  /** Returns the name of the headless Service that resolves to the ready gateways. */
   public String gatewayPods() {
     return name + "-gateway-pods";
   }
 
-  /** The Service with the addresses of all gateways, also of those that are about to stop. */
+  /**
+   * Returns the name of the headless Service that resolves to all gateways, including terminating
+   * ones.
+   */
   public String gatewayAll() {
     return name + "-gateway-all";
   }
 
-  /** Where parts send new queries. */
+  /** Returns the address to which components send new queries. */
   public String gatewayTarget() {
     return host(gatewayPods()) + ":" + PodEnvironment.PARTS_PORT;
   }
 
-  /** Where parts fetch results, also from a gateway that is about to stop. */
+  /**
+   * Returns the address from which components fetch results, which includes terminating gateways.
+   */
   public String gatewayAllTarget() {
     return host(gatewayAll()) + ":" + PodEnvironment.PARTS_PORT;
   }
 
-  /** Where browsers and programs reach the web app inside the cluster. */
+  /** Returns the in-cluster URL of the web app for browsers and clients. */
   public String webUrl() {
     return "http://" + host(web()) + ":" + PodEnvironment.HTTP_PORT;
   }
 
-  /** Where the operator reaches the web app. */
+  /** Returns the HTTPS URL at which the operator reaches the web component. */
   public String webApiUrl() {
     return https(web());
   }
 
-  /** The name of a Service as every namespace of the cluster resolves it. */
+  /** Returns the DNS name of a Service, resolvable from any namespace. */
   public String host(String service) {
     return service + "." + namespace + ".svc";
   }

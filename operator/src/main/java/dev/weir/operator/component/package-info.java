@@ -1,6 +1,6 @@
 /**
- * The parts of a Warehouse: what they are called, where they are, and how the operator proves
- * itself to them.
+ * The names and addresses of a Warehouse's components, and the credentials with which the operator
+ * calls them.
  */
 @NullMarked
 package dev.weir.operator.component;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the operator may do, and no more: a test compares it with what it asks of an API server, and
- * the Helm chart has a copy that another test compares with this. Pure.
+ * The operator's minimal RBAC rules. One test compares them with the requests that the operator
+ * makes, and another with the copy in the Helm chart.
  */
 public final class Permissions {
   private static final List<String> KEPT = List.of("get", "list", "watch", "create", "patch");
@@ -22,8 +22,9 @@ public final class Permissions {
   private Permissions() {}
 
   /**
-   * In every namespace, also where only some are watched: one that is deleted loses its Role first,
-   * and is not gone before the finalizers of its content are.
+   * Returns the cluster-wide rules for removing finalizers, needed even if only some namespaces are
+   * watched. A terminating namespace loses its Role first, but is not deleted until the finalizers
+   * of its content are removed.
    */
   public static List<PolicyRule> ofFinalizers() {
     List<String> content =
@@ -33,7 +34,7 @@ public final class Permissions {
         rule(ApiGroup.NAME, content, List.of("patch")));
   }
 
-  /** In every namespace whose resources are made true. */
+  /** Returns the rules for each watched namespace. */
   public static List<PolicyRule> inWatchedNamespaces() {
     return Stream.concat(ofFinalizers().stream(), ofObjects().stream()).toList();
   }
@@ -43,41 +44,44 @@ public final class Permissions {
         Arrays.stream(Kind.values()).filter(kind -> !kind.isContent()).map(Kind::plural).toList();
     return List.of(
         rule(ApiGroup.NAME, with(ALL, "/status"), List.of("patch")),
-        // The number that a cluster starts with.
+        // To set the initial replica count of a cluster.
         rule(ApiGroup.NAME, List.of(Kind.COMPUTE_CLUSTER.plural() + "/scale"), List.of("update")),
-        // Owner references that block deletion, where a cluster enforces that right.
+        // To set blockOwnerDeletion on owner references, in clusters that enforce this permission.
         rule(ApiGroup.NAME, with(owners, "/finalizers"), List.of("update")),
-        // Never deleted: what a Secret opens may outlive its Warehouse.
+        // No delete: the data that a Secret gives access to may outlive its Warehouse.
         rule("", List.of("configmaps", "secrets"), KEPT),
-        // Which of a cluster's pods go first.
+        // To set the pod deletion cost, which selects the pods to remove on scale-down.
         rule("", List.of("pods"), List.of("get", "list", "patch")),
-        // Disks that grow, and those of members that the catalog's group has let go.
+        // To expand volumes, and to delete those of members removed from the meta group.
         rule("", List.of("persistentvolumeclaims"), List.of("get", "patch", "delete")),
         rule("", List.of("services"), KEPT_AND_DELETED),
         rule("apps", List.of("deployments", "statefulsets"), KEPT_AND_DELETED),
         rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), KEPT_AND_DELETED),
         rule("policy", List.of("poddisruptionbudgets"), KEPT_AND_DELETED),
-        // Where a Warehouse names an issuer of cert-manager.
+        // For Warehouses that reference a cert-manager issuer.
         rule("cert-manager.io", List.of("certificates"), List.of("get", "create", "patch")),
         rule("events.k8s.io", List.of("events"), List.of("create")));
   }
 
-  /** In the operator's own namespace: the Lease of the one that reconciles. */
+  /** Returns the rules for the leader election Lease in the operator's namespace. */
   public static List<PolicyRule> inOwnNamespace() {
     return List.of(
         rule(
             "coordination.k8s.io", List.of("leases"), List.of("get", "create", "update", "patch")));
   }
 
-  /** In the operator's own namespace, for the webhook: the Secret with its certificate. */
+  /** Returns the rules for the webhook's certificate Secret in the operator's namespace. */
   public static List<PolicyRule> ofWebhookInOwnNamespace() {
     return List.of(
-        // Which name is created, no rule can say.
+        // RBAC cannot restrict create by resource name.
         rule("", List.of("secrets"), List.of("create")),
         named(rule("", List.of("secrets"), List.of("get", "update")), WebhookObjects.SECRET));
   }
 
-  /** In no namespace, for the webhook of the operator of that one: its own configuration. */
+  /**
+   * Returns the cluster-scoped rules for the webhook configuration of the operator in {@code
+   * namespace}.
+   */
   public static List<PolicyRule> ofWebhook(String namespace) {
     return List.of(
         named(

@@ -12,31 +12,41 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the API server is told of the operator's webhook, and how its objects are called. Pure. */
+/**
+ * Builds the ValidatingWebhookConfiguration and names the webhook's objects. Has no side effects.
+ */
 public final class WebhookObjects {
-  /** The Secret with its certificate, in the operator's namespace. */
+  /** The Secret with the webhook's certificate, in the operator's namespace. */
   public static final String SECRET = Labels.OPERATOR + "-webhook";
 
-  /** The port of the operator's Service; that of a webhook unless somebody says another one. */
+  /**
+   * The webhook port of the operator's Service, which is also the Kubernetes default for webhooks.
+   */
   public static final int SERVICE_PORT = 443;
 
   private static final int TIMEOUT_SECONDS = 5;
 
-  /** Finalizers, labels and deletions are nothing to ask about. */
+  /**
+   * The match condition that skips deletions and changes that affect only metadata, such as
+   * finalizers and labels.
+   */
   private static final String OTHER_SPECIFICATION =
       "!has(object.metadata.deletionTimestamp) && (oldObject == null || object.spec !="
           + " oldObject.spec)";
 
   private WebhookObjects() {}
 
-  /** Name of the configuration for the operator in that namespace: those are not in any. */
+  /**
+   * Returns the configuration's name. It includes the operator's namespace because the object is
+   * cluster-scoped.
+   */
   public static String configuration(String namespace) {
     return Labels.OPERATOR + "-" + namespace;
   }
 
   /**
-   * When the API server asks, and where. Whom to trust and on which path, the operator adds: both
-   * are secrets of its own.
+   * Builds the configuration with its rules and Service reference. The operator adds the CA bundle
+   * and the secret path at run time.
    */
   static HasMetadata validatingWebhook(
       String namespace, Set<String> watchedNamespaces, Map<String, String> labels) {

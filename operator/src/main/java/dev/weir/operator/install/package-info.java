@@ -1,4 +1,4 @@
-/** What a cluster needs for the operator to run in it: the Helm chart without Helm. Pure. */
+/** The objects that install the operator, equivalent to the Helm chart. */
 @NullMarked
 package dev.weir.operator.install;
 

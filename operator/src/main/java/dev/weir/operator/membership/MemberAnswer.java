@@ -3,15 +3,14 @@ package dev.weir.operator.membership;
 import java.util.Set;
 
 /**
- * What one pod of the catalog says of its group.
+ * One meta pod's view of its Raft group.
  *
- * @param id of the member, made with its disk
- * @param leader id of the leader that it follows; empty: none
- * @param peers ids of the members that it knows
- * @param term of the election that it knows last
+ * @param id the member ID, created with the pod's volume
+ * @param leader the ID of the leader that it follows; empty if there is none
+ * @param peers the IDs of the members that it knows
+ * @param term the latest election term that it knows
  */
 public record MemberAnswer(String id, String leader, Set<String> peers, long term) {
-  /** A defensive copy of the set. */
   public MemberAnswer {
     peers = Set.copyOf(peers);
   }

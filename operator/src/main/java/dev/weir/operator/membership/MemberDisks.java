@@ -3,18 +3,18 @@ package dev.weir.operator.membership;
 import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** The disks of a catalog's pods, of which only those go that no member of the group needs. */
+/** Deletes the volumes of meta pods that are no longer members of the group. */
 public final class MemberDisks {
   private MemberDisks() {}
 
   /**
-   * Deletes the claims of pods that the group has let go and that are about to go. They must not
-   * come back with what they have now: two of them would remember a group of three, and be a
-   * majority of it. Kubernetes keeps a claim until its pod has gone; asked before that, nothing is
-   * forgotten when the operator stops in between.
+   * Deletes the claims of pods that were removed from the group and are about to be deleted. They
+   * must not return with their old state: two of them would remember a group of three and form a
+   * majority of it. Kubernetes retains a claim until its pod is gone, so deleting the claims first
+   * is safe even if the operator stops in between.
    *
-   * @param from ordinal of the first such pod
-   * @param to ordinal behind the last; nothing is done when it is not greater
+   * @param from the ordinal of the first such pod
+   * @param to the ordinal after the last; nothing is deleted unless it is greater than {@code from}
    */
   public static void release(KubernetesClient client, WarehouseNames names, int from, int to) {
     for (int ordinal = from; ordinal < to; ordinal++) {

@@ -10,25 +10,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What is to be done so that the group consists of the pods with the lowest ordinals. A pod is made
- * before it is taken in, and taken out before it goes. Pure.
+ * The next step toward a meta group that consists of the pods with the lowest ordinals. A pod is
+ * created before it joins the group, and leaves the group before it is deleted. Immutable.
  *
- * @param replicas pods that there should be now
+ * @param replicas the number of pods to run now
  * @param founded whether the group exists
- * @param members ordinals that the group is to be changed to; empty: leave it alone
- * @param settled whether the group is what is wanted
- * @param message the same for people
+ * @param members the ordinals to change the membership to; empty for no change
+ * @param settled whether the group has the desired membership
+ * @param message a human-readable description of the state
  */
 public record MembershipPlan(
     int replicas, boolean founded, List<Integer> members, boolean settled, String message) {
 
   /**
-   * The next step.
+   * Plans the next step.
    *
-   * @param wanted members, 1, 3 or 5
-   * @param present pods that the StatefulSet asks for now; 0: there is none yet
-   * @param foundedBefore whether the group was seen at any time before
-   * @param answers by ordinal, of the pods that answered
+   * @param wanted the desired number of members: 1, 3 or 5
+   * @param present the StatefulSet's current replica count; 0 if it does not exist yet
+   * @param foundedBefore whether the group has ever been observed
+   * @param answers the statuses of the pods that responded, by ordinal
    */
   public static MembershipPlan of(
       int wanted, int present, boolean foundedBefore, Map<Integer, MemberAnswer> answers) {
@@ -39,13 +39,13 @@ public record MembershipPlan(
     int atLeast = Math.max(wanted, present);
     if (group.isEmpty()) {
       return foundedBefore
-          ? waiting(atLeast, true, "no pod of the catalog knows a leader")
-          : waiting(wanted, false, "the first pod of the catalog has not founded its group yet");
+          ? waiting(atLeast, true, "no meta pod reports a leader")
+          : waiting(wanted, false, "the first meta pod has not bootstrapped its group yet");
     }
     List<Integer> ordinals = IntStream.range(0, wanted).boxed().toList();
     List<Integer> silent = ordinals.stream().filter(i -> !answers.containsKey(i)).toList();
     if (!silent.isEmpty()) {
-      return waiting(atLeast, true, "pods of the catalog do not answer: " + silent);
+      return waiting(atLeast, true, "these meta pods do not respond: " + silent);
     }
     Set<String> ids = ordinals.stream().map(i -> answers.get(i).id()).collect(Collectors.toSet());
     if (ids.equals(group.get().peers())) {
@@ -63,10 +63,6 @@ public record MembershipPlan(
     coming.removeAll(present);
     Set<String> leaving = new HashSet<>(present);
     leaving.removeAll(wanted);
-    return "the catalog's group takes in "
-        + coming.size()
-        + " members and lets "
-        + leaving.size()
-        + " go";
+    return "the meta group is adding " + coming.size() + " members and removing " + leaving.size();
   }
 }

@@ -25,31 +25,34 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the pods of a catalog about their group, and has it changed. Thread-safe. */
+/**
+ * Queries the pods of a meta group for their status and changes the group's membership.
+ * Thread-safe.
+ */
 public final class MetaGroup {
   private static final Logger LOG = LoggerFactory.getLogger(MetaGroup.class);
 
-  /** Of a pod that runs: it answers from memory. */
+  /** The timeout of a status call, which a running pod serves from memory. */
   private static final long STATUS_MILLIS_MAX = 3_000;
 
   /**
-   * Of a change: a new member is sent the log first. What takes longer goes on when asked again.
+   * The timeout of a membership change, which first replicates the log to new members. A change
+   * that takes longer continues on the next call.
    */
   private static final int CHANGE_MILLIS_MAX = 30_000;
 
   private final Addresses addresses;
 
-  /** Reaches pods through {@code addresses}. */
   public MetaGroup(Addresses addresses) {
     this.addresses = addresses;
   }
 
   /**
-   * What the pods with the ordinals below {@code count} say; those that do not answer are absent.
-   * Where nobody answers they are asked twice: an operator that has just started on a busy machine
-   * may itself need too long for its first calls, and must not say that the catalog is away.
+   * Returns the statuses of the pods with ordinals below {@code count}, omitting those that do not
+   * respond. If none responds, tries once more: the first calls of a freshly started operator on a
+   * busy node may time out, which must not be reported as an outage.
    *
-   * @param pass what lets the operator in
+   * @param pass the operator's credentials
    */
   public Map<Integer, MemberAnswer> ask(WarehouseNames names, PartPass pass, int count) {
     Map<Integer, MemberAnswer> answers = askOnce(names, pass, count);
@@ -93,18 +96,19 @@ public final class MetaGroup {
               new HashSet<>(status.getPeerIdsList()),
               status.getTerm()));
     } catch (ExecutionException e) {
-      LOG.debug("no answer from pod={}", names.metaPod(ordinal), e);
+      LOG.debug("no response from pod={}", names.metaPod(ordinal), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   /**
-   * Makes the group one of exactly those pods.
+   * Changes the membership to exactly the given pods.
    *
-   * @param pass what lets the operator in
-   * @param answers theirs, which tell their ids
-   * @throws WeirException UNAVAILABLE when it did not become one in time; asked again it goes on
+   * @param pass the operator's credentials
+   * @param answers the pods' statuses, which provide their member IDs
+   * @throws WeirException UNAVAILABLE if the change did not complete in time; calling again
+   *     continues it
    */
   public void change(
       WarehouseNames names,
@@ -164,11 +168,11 @@ public final class MetaGroup {
       return true;
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        // An earlier release, whose gateways read the cluster names from a ConfigMap.
+        // Meta runs an earlier release, whose gateways read the cluster names from a ConfigMap.
         return true;
       }
       LOG.warn(
-          "settings not stored namespace={} warehouse={} status={}",
+          "cannot store settings namespace={} warehouse={} status={}",
           names.namespace(),
           names.name(),
           e.getStatus());
@@ -178,7 +182,9 @@ public final class MetaGroup {
     }
   }
 
-  /** The leader where it is among those who answered, else one who knows it. */
+  /**
+   * Returns the ordinal of the leader if it responded, otherwise of a member that knows the leader.
+   */
   private static int member(Map<Integer, MemberAnswer> answers) {
     return answers.entrySet().stream()
         .filter(entry -> entry.getValue().id().equals(entry.getValue().leader()))

@@ -1,4 +1,4 @@
-/** Lets the members of the catalog's group follow the pods that are wanted. */
+/** Keeps the membership of the meta group in line with the desired pods. */
 @NullMarked
 package dev.weir.operator.membership;
 

@@ -28,7 +28,7 @@ public final class FailedRuns extends Collector {
 
   @Override
   public List<MetricFamilySamples> collect() {
-    // Prometheus uses the label "namespace" for the operator's own.
+    // Prometheus already uses the label "namespace" for the operator's own namespace.
     GaugeMetricFamily failed =
         new GaugeMetricFamily(
             "weir_operator_last_run_failed",

@@ -10,7 +10,10 @@ import io.prometheus.client.Histogram;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reconciles by kind and outcome, and every write. Thread-safe. */
+/**
+ * The operator's Prometheus metrics: reconciles, writes, scaling decisions and admission reviews.
+ * Thread-safe.
+ */
 public final class OperatorMetrics implements Metrics {
   private static final String KIND = "kind";
 
@@ -23,23 +26,23 @@ public final class OperatorMetrics implements Metrics {
   private final Counter admissions;
   private final FailedRuns failedRuns;
 
-  /** Registers them; once for each registry. */
+  /** Registers the metrics. Create only one instance per registry. */
   public OperatorMetrics(CollectorRegistry registry) {
     reconciles =
-        Counter.build("weir_operator_reconciles", "Reconciles that ended.")
+        Counter.build("weir_operator_reconciles", "Completed reconciles.")
             .labelNames(KIND, "outcome")
             .register(registry);
     seconds =
-        Histogram.build("weir_operator_reconcile_seconds", "How long a reconcile took.")
+        Histogram.build("weir_operator_reconcile_seconds", "Duration of reconciles, in seconds.")
             .labelNames(KIND)
             .buckets(0.005, 0.02, 0.1, 0.5, 2, 10, 60)
             .register(registry);
     queued =
-        Gauge.build("weir_operator_queue", "Reconciles that wait for a thread or run.")
+        Gauge.build("weir_operator_queue", "Reconciles that are queued or running.")
             .labelNames(KIND)
             .register(registry);
     errors =
-        Counter.build("weir_operator_errors", "Reconciles that failed and are tried again.")
+        Counter.build("weir_operator_errors", "Reconciles that failed and will be retried.")
             .labelNames(KIND, "error")
             .register(registry);
     writes =
@@ -47,11 +50,11 @@ public final class OperatorMetrics implements Metrics {
             .labelNames(KIND, "operation")
             .register(registry);
     scalings =
-        Counter.build("weir_operator_scalings", "Decisions about how many nodes a cluster has.")
+        Counter.build("weir_operator_scalings", "Changes to the node count of compute clusters.")
             .labelNames("direction")
             .register(registry);
     admissions =
-        Counter.build("weir_operator_admissions", "Requests that the webhook answered.")
+        Counter.build("weir_operator_admissions", "Admission requests handled by the webhook.")
             .labelNames(KIND, "outcome")
             .register(registry);
     failedRuns = new FailedRuns().register(registry);
@@ -68,7 +71,10 @@ public final class OperatorMetrics implements Metrics {
     queued.labels(resource.getKind()).inc();
   }
 
-  /** Follows every submission; a start does not, when the resource has gone meanwhile. */
+  /**
+   * Decrements the queue gauge. This callback follows every submission, whereas the start callback
+   * is skipped if the resource was deleted in the meantime.
+   */
   @Override
   public void reconciliationFinished(
       HasMetadata resource, RetryInfo retryInfo, Map<String, Object> metadata) {
@@ -97,17 +103,17 @@ public final class OperatorMetrics implements Metrics {
     }
   }
 
-  /** An object was written. */
+  /** Counts a write to the API server. */
   public void wrote(String kind, String operation) {
     writes.labels(kind, operation).inc();
   }
 
-  /** The webhook answered. */
+  /** Counts an admission review. */
   public void admitted(String kind, String outcome) {
     admissions.labels(kind, outcome).inc();
   }
 
-  /** The number of nodes of a cluster is changed. */
+  /** Counts a change to the node count of a cluster. */
   public void scaled(int from, int to) {
     if (from != to) {
       scalings.labels((from < to ? "Up" : "Down").toLowerCase(Locale.ROOT)).inc();

@@ -1,4 +1,4 @@
-/** What the operator counts. */
+/** The operator's Prometheus metrics. */
 @NullMarked
 package dev.weir.operator.metrics;
 

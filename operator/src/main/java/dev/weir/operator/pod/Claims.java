@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Disks that the pods of a StatefulSet claim. Pure. */
+/**
+ * Builds the volume claim templates and retention policies of StatefulSets. Has no side effects.
+ */
 public final class Claims {
   /**
-   * Of what outlives its owner. Where Argo CD tracks resources by label, an Application takes all
-   * that has its name in {@code app.kubernetes.io/instance} and no owner for its own, and deletes
-   * what is not in Git. Both are its own annotations for objects that it has to leave alone.
+   * The annotations for objects that outlive their owner. With label-based tracking, an Argo CD
+   * Application claims every ownerless object that has its name in {@code
+   * app.kubernetes.io/instance}, and prunes those that are not in Git. These annotations make Argo
+   * CD leave the object alone.
    */
   public static final Map<String, String> OUTLIVING = outliving();
 
@@ -28,7 +31,7 @@ public final class Claims {
     return Collections.unmodifiableMap(annotations);
   }
 
-  /** The same as {@link #of} for data that has to be kept. */
+  /** Like {@link #of}, for data that must be retained. */
   public static PersistentVolumeClaim ofData(
       String name, String size, @Nullable String storageClass) {
     return new PersistentVolumeClaimBuilder(of(name, size, storageClass))
@@ -38,10 +41,14 @@ public final class Claims {
         .build();
   }
 
-  /** One disk of each pod; the default class when {@code storageClass} is null. */
+  /**
+   * Returns a claim template with one volume per pod. A null {@code storageClass} selects the
+   * default class.
+   */
   public static PersistentVolumeClaim of(String name, String size, @Nullable String storageClass) {
     return new PersistentVolumeClaimBuilder()
-        // The API server writes both into a template, and what is applied would differ for ever.
+        // The API server adds apiVersion and kind to a template; without them, the applied object
+        // would always appear to differ.
         .withApiVersion("v1")
         .withKind("PersistentVolumeClaim")
         .withNewMetadata()
@@ -57,13 +64,13 @@ public final class Claims {
         .build();
   }
 
-  /** Disks that bear data: none goes because a pod goes, whoever has made it go. */
+  /** Returns the retention policy for data volumes, which are never deleted on scale-down. */
   public static StatefulSetPersistentVolumeClaimRetentionPolicy kept(DeletionPolicy policy) {
     return new StatefulSetPersistentVolumeClaimRetentionPolicy(
         policy == DeletionPolicy.DELETE ? "Delete" : "Retain", "Retain");
   }
 
-  /** Disks that may be lost at any time. */
+  /** Returns the retention policy for volumes whose content may be lost at any time. */
   public static StatefulSetPersistentVolumeClaimRetentionPolicy disposable() {
     return new StatefulSetPersistentVolumeClaimRetentionPolicy("Delete", "Delete");
   }

@@ -31,23 +31,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod of one part in the making: one container that writes to nothing but its volumes, runs as
- * nobody in particular and has no right in the cluster. Fluent; used once, by one thread.
+ * Builds the pod template of a component: one container that writes only to its volumes, runs as a
+ * non-root user and has no Kubernetes API access. Single-use and not thread-safe.
  */
 public final class PartPod {
-  /** User and group that containers run as; the user of Weir's own image has the same number. */
+  /** The UID and GID that containers run as. Matches the user in Weir's image. */
   public static final long UID = 10_001;
 
   /**
-   * Seconds between the order to stop and the stop, in which load balancers forget the pod. A pod
-   * is taken out of its Services at the same moment as it is told to stop, not before.
+   * The preStop delay, in which load balancers stop routing to the pod. Kubernetes removes a pod
+   * from its Services at the same time as it starts terminating it, not before.
    */
   private static final long FORGET_SECONDS = 5;
 
   /**
-   * Times in a row that a container may not say that it is ready. On a machine that has too much to
-   * do, answers are late; to take the only pod out of its Service then makes late answers none. A
-   * pod that stops, or whose machine is lost, is taken out without this.
+   * The failure threshold of the readiness probe. Probes respond late on an overloaded node, and
+   * removing the only pod from its Service would turn slow responses into an outage. Terminating
+   * pods and pods on lost nodes are removed regardless of this threshold.
    */
   private static final int BUSY_FAILURES = 5;
 
@@ -73,7 +73,7 @@ public final class PartPod {
   private long graceSeconds = 30;
   private long user = UID;
 
-  /** A pod with an empty folder for temporary files and nothing else. */
+  /** Starts a pod with only an emptyDir volume for temporary files. */
   public PartPod(String component, String image, PodSettings settings) {
     this.component = component;
     this.image = image;
@@ -81,31 +81,31 @@ public final class PartPod {
     emptyFolder(TMP, "/tmp", null);
   }
 
-  /** What the container is promised where the settings do not say. */
+  /** Sets the default resource requests, for values that the settings omit. */
   public PartPod defaults(PodDefaults amounts) {
     this.defaults = amounts;
     return this;
   }
 
-  /** Another user and group than {@link #UID}, for an image with files that are theirs alone. */
+  /** Overrides {@link #UID}, for an image whose files are accessible only to its own user. */
   public PartPod runsAs(long id) {
     this.user = id;
     return this;
   }
 
-  /** Secrets for pulling the image. */
+  /** Sets the image pull secrets. */
   public PartPod pulledWith(List<ObjectRef> secrets) {
     this.pullSecrets = secrets;
     return this;
   }
 
-  /** Arguments of the image's program. */
+  /** Sets the container's arguments. */
   public PartPod arguments(String... values) {
     this.arguments = List.of(values);
     return this;
   }
 
-  /** A variable; one that is null is left out. */
+  /** Adds an environment variable, unless the value is null. */
   public PartPod environment(String name, @Nullable String value) {
     if (value != null) {
       environment.add(new EnvVarBuilder().withName(name).withValue(value).build());
@@ -113,7 +113,7 @@ public final class PartPod {
     return this;
   }
 
-  /** A variable that is a field of the pod itself, as {@code metadata.name}. */
+  /** Adds an environment variable from a pod field, such as {@code metadata.name}. */
   public PartPod fieldOfPod(String name, String path) {
     environment.add(
         new EnvVarBuilder()
@@ -127,7 +127,9 @@ public final class PartPod {
     return this;
   }
 
-  /** A variable from a Secret, for images that read no files. */
+  /**
+   * Adds an environment variable from a Secret, for images that cannot read credentials from files.
+   */
   public PartPod secretVariable(String name, String secret, String key) {
     environment.add(
         new EnvVarBuilder()
@@ -140,16 +142,16 @@ public final class PartPod {
   }
 
   /**
-   * A folder with keys of a Secret as files.
+   * Mounts a Secret as a directory.
    *
-   * @param files key of the Secret → name of the file; empty: every key is a file
+   * @param files maps Secret keys to file names; empty to mount all keys
    */
   public PartPod secretFolder(
       String volume, String path, String secret, Map<String, String> files) {
     return secretFolder(volume, path, secret, files, false);
   }
 
-  /** The same where the Secret, or a key of it, may be missing: then a file is. */
+  /** Mounts a Secret that may be missing or lack keys, in which case the files are absent. */
   public PartPod optionalSecretFolder(
       String volume, String path, String secret, Map<String, String> files) {
     return secretFolder(volume, path, secret, files, true);
@@ -159,7 +161,7 @@ public final class PartPod {
       String volume, String path, String secret, Map<String, String> files, boolean optional) {
     List<KeyToPath> items =
         files.entrySet().stream()
-            .sorted(Map.Entry.comparingByKey()) // the same list from whatever map
+            .sorted(Map.Entry.comparingByKey()) // deterministic order for any map type
             .map(file -> new KeyToPath(file.getKey(), null, file.getValue()))
             .toList();
     volumes.add(
@@ -176,7 +178,7 @@ public final class PartPod {
     return this;
   }
 
-  /** A folder with the keys of a ConfigMap as files, which follow it. */
+  /** Mounts a ConfigMap as a directory whose files follow its updates. */
   public PartPod configFolder(String volume, String path, String configMap) {
     volumes.add(
         new VolumeBuilder()
@@ -189,7 +191,7 @@ public final class PartPod {
     return this;
   }
 
-  /** A folder that is empty at first and goes with the pod. */
+  /** Mounts an emptyDir volume, which is deleted with the pod. */
   public PartPod emptyFolder(String volume, String path, @Nullable String sizeMax) {
     volumes.add(
         new VolumeBuilder()
@@ -203,31 +205,34 @@ public final class PartPod {
     return this;
   }
 
-  /** A folder on a volume that the workload claims for each pod. */
+  /** Mounts a volume from the workload's claim template. */
   public PartPod claimedFolder(String volume, String path) {
     mounts.put(volume, path);
     return this;
   }
 
-  /** What the container listens on. */
+  /** Adds a named container port. */
   public PartPod port(String name, int number) {
     ports.put(name, number);
     return this;
   }
 
-  /** Probes of Weir's own program. */
+  /** Sets the liveness and readiness probes of a Weir server. */
   public PartPod probedAsWeir(int port) {
     return probed(http("/health/live", port), http("/health/ready", port));
   }
 
-  /** Probes. While the container has never been alive, it is asked each second and not killed. */
+  /**
+   * Sets the liveness and readiness probes. The liveness probe is also the startup probe, which
+   * runs every second for up to five minutes.
+   */
   public PartPod probed(Probe whetherAlive, Probe whetherReady) {
     this.alive = whetherAlive;
     this.ready = whetherReady;
     return this;
   }
 
-  /** A probe by HTTP. */
+  /** Returns an HTTP probe. */
   public static Probe http(String path, int port) {
     return new ProbeBuilder()
         .withNewHttpGet()
@@ -237,21 +242,21 @@ public final class PartPod {
         .build();
   }
 
-  /** A probe that only connects. */
+  /** Returns a TCP probe. */
   public static Probe connect(int port) {
     return new ProbeBuilder().withNewTcpSocket().withNewPort(port).endTcpSocket().build();
   }
 
-  /** How long it may take to end what it has begun. */
+  /** Sets the termination grace period. */
   public PartPod graceSeconds(long seconds) {
     this.graceSeconds = seconds;
     return this;
   }
 
   /**
-   * Rather not in a zone or on a machine that has other pods of those labels. Not by spread
-   * constraints: one over zones ignores machines that do not name theirs, and any of them switches
-   * off those that the cluster has for every pod.
+   * Prefers zones and nodes that have no other pod with these labels. Uses anti-affinity rather
+   * than topology spread constraints, because a zone constraint excludes nodes without a zone
+   * label, and any constraint disables the cluster's default constraints.
    */
   public PartPod apart(Map<String, String> others) {
     this.affinity =
@@ -277,24 +282,27 @@ public final class PartPod {
   }
 
   /**
-   * Made anew elsewhere when its machine has not answered for some seconds instead of the five
-   * minutes of Kubernetes: it has nothing that it could lose.
+   * Evicts the pod from an unreachable node after a few seconds instead of the default five
+   * minutes. Only for pods without state to lose.
    */
   public PartPod leavesLostMachine() {
     this.leaves = true;
     return this;
   }
 
-  /** A command that ends before the container starts, with its image, volumes and limits only. */
+  /**
+   * Adds an init container with the main container's image, volumes and resources, but without its
+   * arguments and environment.
+   */
   public PartPod first(String name, String... command) {
     before.add(container(name).withCommand(command).withArgs(List.of()).withEnv(List.of()).build());
     return this;
   }
 
-  /** The template for a workload. */
+  /** Builds the pod template. */
   public PodTemplateSpec template(Map<String, String> labels) {
     Map<String, String> all = new LinkedHashMap<>(settings.labels());
-    all.putAll(labels); // a selector must match, whatever a person adds
+    all.putAll(labels); // selector labels override user-supplied labels
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
         .withLabels(all)

@@ -9,15 +9,18 @@ import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pod is promised where its settings do not say. Memory is limited to what is promised, so
- * that a node is never asked for memory that it does not have; cores are not limited.
+ * The default resource requests of a pod. The memory limit equals the request, so a node is never
+ * overcommitted on memory. CPU is not limited.
  *
- * @param cpu promised
- * @param memory promised, and the limit
+ * @param cpu the CPU request
+ * @param memory the memory request and limit
  */
 public record PodDefaults(String cpu, String memory) {
 
-  /** What the container is promised and may use. */
+  /**
+   * Returns the container's requests and limits, filling in these defaults where the settings have
+   * none.
+   */
   ResourceRequirements with(PodSettings settings) {
     Resources resources = settings.resources();
     ResourceAmounts requests = resources == null ? null : resources.requests();

@@ -6,9 +6,11 @@ import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tolerations as Kubernetes writes them. Pure. */
+/** Builds Kubernetes tolerations. Has no side effects. */
 public final class Tolerations {
-  /** Kubernetes adds five minutes for both where a pod has none for them. */
+  /**
+   * The taints of a lost node. By default, Kubernetes lets a pod tolerate both for five minutes.
+   */
   private static final List<String> LOST =
       List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
 
@@ -16,13 +18,14 @@ public final class Tolerations {
 
   private Tolerations() {}
 
-  /** Of a pod that leaves a lost machine after seconds. */
+  /** Returns the tolerations of a pod that is evicted from a lost node within seconds. */
   public static List<io.fabric8.kubernetes.api.model.Toleration> leaving() {
     return of(List.of(), true);
   }
 
   /**
-   * @param leaves whether the pod leaves a lost machine after seconds, unless it is said otherwise
+   * @param leaves whether to evict the pod from a lost node within seconds, unless {@code given}
+   *     has a toleration for that taint
    */
   static List<io.fabric8.kubernetes.api.model.Toleration> of(
       List<Toleration> given, boolean leaves) {

@@ -1,4 +1,7 @@
-/** How pods of every part are made: restricted, probed and drained alike. Pure. */
+/**
+ * Builds pod templates with uniform security settings, probes and shutdown behavior for all
+ * components.
+ */
 @NullMarked
 package dev.weir.operator.pod;
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Those of the watched namespaces in which there are rights. A namespace that was deleted has lost
- * its Role: a watch in it would never begin, and everything waits for the first answers of all
- * watches. Found out once; a process that should watch others has to start anew. Thread-safe.
+ * The watched namespaces in which the operator has RBAC permissions. A deleted namespace has lost
+ * its Role, so its informers would never sync, and startup waits for all informers. Determined
+ * once; the process must restart to watch a different set. Thread-safe.
  */
 final class PermittedNamespaces implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PermittedNamespaces.class);
@@ -33,8 +33,8 @@ final class PermittedNamespaces implements AutoCloseable {
           Thread.ofPlatform().daemon().name("namespace-rights").factory());
 
   /**
-   * @param watched as configured; empty: all, for which a cluster role has the rights
-   * @param onChange called when they are others than before
+   * @param watched the configured namespaces; empty for all, which a ClusterRole covers
+   * @param onChange called when the permitted namespaces change
    */
   PermittedNamespaces(KubernetesClient client, Set<String> watched, Runnable onChange) {
     this.client = client;
@@ -48,29 +48,36 @@ final class PermittedNamespaces implements AutoCloseable {
     }
   }
 
-  /** Where Warehouses and ComputeClusters are made true. */
+  /** Returns the namespaces in which Warehouses and ComputeClusters are reconciled. */
   Set<String> ofOwners() {
     return ofOwners;
   }
 
-  /** Where content is: finalizers have to go from namespaces that are being deleted, too. */
+  /**
+   * Returns the namespaces in which content is reconciled. Includes terminating namespaces, where
+   * finalizers must still be removed.
+   */
   Set<String> ofContent() {
     return ofContent;
   }
 
-  /** All where there are rights in none: then nothing else waits, and the watches begin later. */
+  /**
+   * Falls back to all watched namespaces if none is permitted. No other namespace is blocked in
+   * that case, and the informers start once permissions exist.
+   */
   private Set<String> orAll(Supplier<Set<String>> question) {
     try {
       Set<String> permitted = question.get();
       if (permitted.size() < watched.size()) {
         LOG.error(
-            "namespaces.forbidden: there are rights in {} of {} only; upgrade the release to give them",
+            "namespaces.forbidden: the operator has permissions only in {} of the "
+                + "watched namespaces {}; upgrade the Helm release to grant them",
             permitted,
             watched);
       }
       return permitted.isEmpty() ? watched : permitted;
     } catch (KubernetesClientException e) {
-      LOG.warn("namespaces.unknown: the API server does not tell the rights", e);
+      LOG.warn("namespaces.unknown: cannot check the operator's permissions", e);
       return watched;
     }
   }
@@ -79,15 +86,18 @@ final class PermittedNamespaces implements AutoCloseable {
     try {
       Set<String> now = withSecrets();
       if (!now.isEmpty() && !now.equals(ofOwners)) {
-        LOG.warn("namespaces.changed: there are rights in {} now, not in {}", now, ofOwners);
+        LOG.warn(
+            "namespaces.changed: the permitted namespaces are now {} instead of {}", now, ofOwners);
         onChange.run();
       }
     } catch (KubernetesClientException e) {
-      LOG.debug("the API server does not tell the rights", e);
+      LOG.debug("cannot check the operator's permissions", e);
     }
   }
 
-  /** What the Role in a namespace permits, and no cluster role beside it. */
+  /**
+   * Returns the namespaces in which Secrets can be listed, which only the namespace's Role permits.
+   */
   private Set<String> withSecrets() {
     return permitted("", "secrets");
   }

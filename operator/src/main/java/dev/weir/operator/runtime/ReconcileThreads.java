@@ -7,15 +7,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where reconciles run. When the framework stops it empties its caches first and waits for
- * reconciles afterwards: one that then looked for the objects of its resource would find none, and
- * act as if nothing had been made. So they are ended before the framework is stopped.
+ * The thread pool for reconciles. On shutdown, JOSDK clears its caches before it waits for running
+ * reconciles, which would then find no objects and act as if none had been created. This pool is
+ * therefore shut down before JOSDK.
  */
 final class ReconcileThreads {
   private final ThreadPoolExecutor threads;
 
   /**
-   * @param count reconciles at once; they wait for others most of the time
+   * @param count the number of concurrent reconciles, which mostly wait for I/O
    */
   ReconcileThreads(int count) {
     threads =
@@ -28,12 +28,12 @@ final class ReconcileThreads {
             new ThreadPoolExecutor.DiscardPolicy());
   }
 
-  /** For the framework. What it is given after the end is dropped. */
+  /** Returns the executor for JOSDK. Tasks submitted after shutdown are discarded. */
   ExecutorService executor() {
     return threads;
   }
 
-  /** Drops what waits, and returns when what runs has ended or has had that long. */
+  /** Discards queued reconciles and waits for running ones, up to the timeout. */
   void end(Duration patience) {
     threads.getQueue().clear();
     threads.shutdown();

@@ -51,29 +51,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The operator: every reconciler, over one client. Of several that run beside one another one
- * reconciles, and the others stand by with their caches filled. Started once, stopped once.
+ * The operator: all reconcilers on one Kubernetes client. With several replicas, the leader
+ * reconciles and the others stand by with warm caches. Cannot be restarted.
  */
 public final class WeirOperator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WeirOperator.class);
 
-  /** The Lease that is held by the one that reconciles. */
+  /** The name of the leader election Lease. */
   public static final String LEASE = "weir-operator";
 
-  /** Everything is looked at again after this long, whatever the watches said. */
+  /** The interval at which every resource is reconciled, regardless of events. */
   private static final Duration RESYNC = Duration.ofMinutes(10);
 
-  /** Of one resource: demand can change faster than anything can be done about it. */
+  /**
+   * The maximum reconciles of one resource per period. Demand can change faster than the operator
+   * can react.
+   */
   private static final int RATE_MAX = 10;
 
   private static final Duration RATE_PERIOD = Duration.ofSeconds(1);
 
-  /** Reconciles at once. */
+  /** The maximum number of concurrent reconciles. */
   private static final int THREADS = 16;
 
   /**
-   * First answers are late on a busy node, and another start would be as slow: they are asked for
-   * again. Longer than the startup probe waits, as nothing may be reconciled by half a cache.
+   * The cache sync timeout. Initial lists are slow on a busy node and a restart would be no faster,
+   * so they are retried. Longer than the startup probe allows, because nothing may be reconciled
+   * from a partial cache.
    */
   private static final Duration FILL_TIMEOUT = Duration.ofHours(1);
 
@@ -91,11 +95,11 @@ public final class WeirOperator implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * @param client which the caller closes after this
-   * @param addresses of the parts
-   * @param clock says when certificates are renewed
-   * @param onLeaseLost another one reconciles from now on, or this one does not see any more what
-   *     changes: must end this process, since reconciles that have begun cannot be taken back
+   * @param client closed by the caller after this operator
+   * @param addresses resolves the addresses of components
+   * @param clock determines when certificates are renewed
+   * @param onLeaseLost called when this replica loses leadership or its watches; must terminate the
+   *     process, because running reconciles cannot be cancelled
    */
   public WeirOperator(
       OperatorConfig config,
@@ -168,7 +172,8 @@ public final class WeirOperator implements AutoCloseable {
             overrider.settingNamespaces(watched);
           }
           if (!content) {
-            // Without a finalizer no other changes matter.
+            // These kinds have no finalizer, so only spec, pause and deletion changes need a
+            // reconcile.
             overrider.withGenerationAware(false).withOnUpdateFilter(Pause::matters);
           }
           overrider
@@ -211,7 +216,10 @@ public final class WeirOperator implements AutoCloseable {
     }
   }
 
-  /** The framework would end the process, also when a watch breaks while the operator stops. */
+  /**
+   * Replaces JOSDK's default handler, which exits the process even if a watch fails during a normal
+   * shutdown.
+   */
   private void watchEnded(SharedIndexInformer<?> informer, @Nullable Throwable failure) {
     if (failure != null && informer.hasSynced()) {
       LOG.error("watch.ended of={}", informer.getApiTypeClass().getSimpleName(), failure);
@@ -219,15 +227,21 @@ public final class WeirOperator implements AutoCloseable {
     }
   }
 
-  /** Called when the lease is given back at the end, too. */
+  /**
+   * Ends the process unless it is already closing. Also called when the lease is released during
+   * shutdown.
+   */
   private void stopLeading() {
     if (!closing) {
-      LOG.error("lease.lost: another operator reconciles from now on, or none does; this ends");
+      LOG.error("lease.lost: this operator can no longer act as the leader and is exiting");
       onLeaseLost.run();
     }
   }
 
-  /** Fills the caches; returns when they are filled, whether or not this one leads. */
+  /**
+   * Starts the operator and returns once the caches are synced, whether or not this replica is the
+   * leader.
+   */
   public void start() {
     if (webhook != null) {
       webhook.start();
@@ -235,13 +249,13 @@ public final class WeirOperator implements AutoCloseable {
     operator.start();
   }
 
-  /** Whether every watch works and its cache is filled. */
+  /** Returns whether every informer is healthy and synced. */
   public boolean isReady() {
     return operator.getRuntimeInfo().isStarted()
         && operator.getRuntimeInfo().allEventSourcesAreHealthy();
   }
 
-  /** Waits for reconciles that run, then ends. */
+  /** Waits for running reconciles, then stops the operator. */
   @Override
   public void close() {
     closing = true;

@@ -1,4 +1,4 @@
-/** The operator as one thing that is started and stopped. */
+/** Assembles the operator and manages its lifecycle. */
 @NullMarked
 package dev.weir.operator.runtime;
 

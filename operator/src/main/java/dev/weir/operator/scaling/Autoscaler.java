@@ -13,15 +13,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each ComputeCluster with {@code autoscaling} as many nodes as there is work. A node goes
- * only when it has nothing to do and gets nothing any more. Thread-safe; of one cluster one call at
- * a time.
+ * Scales each ComputeCluster with {@code autoscaling} to match its demand. A node is removed only
+ * after it has been drained. Thread-safe, but calls for the same cluster must not overlap.
  */
 public final class Autoscaler {
-  /** While nodes are to go. */
+  /** The polling interval while nodes are draining. */
   private static final Duration SOON = Duration.ofSeconds(1);
 
-  /** While there are nodes that may be too many. */
+  /** The polling interval while the cluster is above its minimum size. */
   private static final Duration LATER = Duration.ofSeconds(5);
 
   private static final Duration SELDOM = Duration.ofSeconds(30);
@@ -45,11 +44,11 @@ public final class Autoscaler {
         }
       };
 
-  /** What is remembered of a cluster. A restart forgets it, which only delays that nodes go. */
+  /** The scaling state of a cluster. Losing it on a restart only delays scale-down. */
   private static final class State {
     private final NeededHistory history;
 
-    /** Whether some nodes may be marked to take no queries; nobody knows at first. */
+    /** Whether any node may be marked as draining. Initially true, because the state is unknown. */
     private boolean marked = true;
 
     private Demand sample = Demand.UNKNOWN;
@@ -69,7 +68,7 @@ public final class Autoscaler {
   }
 
   /**
-   * @param window how long there must have been too little work before nodes go
+   * @param window how long a cluster must be underused before it is scaled down
    */
   public Autoscaler(DemandFeed feed, ComputeNodes nodes, DeletionCosts costs, Duration window) {
     this.feed = feed;
@@ -79,12 +78,12 @@ public final class Autoscaler {
   }
 
   /**
-   * Looks at a cluster.
+   * Evaluates a cluster's demand and decides its node count.
    *
-   * @param cluster with {@code autoscaling}
-   * @param now nodes that there should be so far; null when none were ever made
-   * @param selector of its pods
-   * @param ordered whether its pods go in the order of their numbers
+   * @param cluster a cluster with {@code autoscaling}
+   * @param now the current desired node count; null if the workload has never been created
+   * @param selector the label selector of the cluster's pods
+   * @param ordered whether pods are removed in ordinal order, as in a StatefulSet
    */
   public Scaling look(
       ComputeCluster cluster,
@@ -97,7 +96,7 @@ public final class Autoscaler {
     Demand demand = feed.of(WarehouseNames.of(warehouse), name);
     State state = state(cluster.getMetadata().getUid());
     if (now == null) {
-      // One at first, so that what was asked for is seen to work.
+      // Start with at least one node, so that the user sees that the new cluster works.
       return new Scaling(Math.max(1, settings.min()), null, null, LATER);
     }
     long nanos = System.nanoTime();
@@ -113,7 +112,7 @@ public final class Autoscaler {
     return new Scaling(decision.nodes(), decision.reason(), null, again);
   }
 
-  /** The demand to report in the status of any cluster, whether or not it is autoscaled. */
+  /** Returns the demand to report in a cluster's status, whether or not it is autoscaled. */
   public Demand sample(ComputeCluster cluster, Warehouse warehouse) {
     return state(cluster.getMetadata().getUid())
         .sample(feed.of(WarehouseNames.of(warehouse), cluster.getMetadata().getName()));
@@ -125,7 +124,10 @@ public final class Autoscaler {
     }
   }
 
-  /** What has to end before there are only {@code wanted} nodes; null when nothing has. */
+  /**
+   * Drains the excess nodes. Returns what blocks scaling down to {@code wanted} nodes, or null if
+   * nothing does.
+   */
   private @Nullable String drain(
       ComputeCluster cluster,
       Warehouse warehouse,
@@ -147,15 +149,16 @@ public final class Autoscaler {
               wanted,
               ordered);
     } catch (WeirException e) {
-      // Without the catalog nobody can tell whether a node has something to do.
-      return wanted < now ? "the catalog does not answer: " + e.getMessage() : null;
+      // Without meta, there is no way to know whether a node is idle.
+      return wanted < now ? "meta is unavailable: " + e.getMessage() : null;
     }
     state.marked = !plan.going().isEmpty();
     if (wanted >= now) {
       return null;
     }
     if (!plan.free()) {
-      return "%d nodes finish their queries before they go".formatted(plan.going().size());
+      return "%d nodes are finishing their queries before they are removed"
+          .formatted(plan.going().size());
     }
     if (!ordered) {
       costs.goFirst(

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of clusters, as the catalog of their Warehouse lists them. Thread-safe. */
+/**
+ * Lists and drains the nodes of compute clusters through their Warehouse's meta service.
+ * Thread-safe.
+ */
 public final class ComputeNodes {
   private static final long CALL_MILLIS_MAX = 2_000;
 
@@ -25,7 +28,7 @@ public final class ComputeNodes {
   private final Function<WarehouseNames, PartPass> passes;
 
   /**
-   * @param passes what lets the operator in to a Warehouse's parts
+   * @param passes provides the operator's credentials for a Warehouse
    */
   public ComputeNodes(Addresses addresses, Function<WarehouseNames, PartPass> passes) {
     this.addresses = addresses;
@@ -33,13 +36,14 @@ public final class ComputeNodes {
   }
 
   /**
-   * Has all but so many nodes take no new queries, and the others take them again.
+   * Marks all but {@code keep} nodes as draining, so that they take no new queries, and unmarks the
+   * others.
    *
-   * @param members of the catalog
-   * @param keep nodes
-   * @param ordered whether the pods go in the order of their numbers
-   * @return which are to go, and whether they can
-   * @throws dev.weir.contracts.error.WeirException UNAVAILABLE when no member answers
+   * @param members the number of meta members
+   * @param keep the number of nodes to retain
+   * @param ordered whether pods are removed in ordinal order
+   * @return the nodes to remove, and whether they are drained
+   * @throws dev.weir.contracts.error.WeirException UNAVAILABLE if no member responds
    */
   DrainPlan keep(WarehouseNames warehouse, int members, String cluster, int keep, boolean ordered) {
     return ask(
@@ -62,7 +66,7 @@ public final class ComputeNodes {
         });
   }
 
-  /** Of the first member that answers. */
+  /** Runs a call on the first meta member that responds. */
   private <A> A ask(
       WarehouseNames warehouse, int members, Function<MetaServiceBlockingStub, A> question) {
     PartPass pass = passes.apply(warehouse);

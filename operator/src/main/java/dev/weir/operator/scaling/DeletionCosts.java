@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells a Deployment which of its pods go first when it loses some. Thread-safe. */
+/**
+ * Sets pod deletion costs, which select the pods that a Deployment removes on scale-down.
+ * Thread-safe.
+ */
 public final class DeletionCosts {
   private static final String ANNOTATION = "controller.kubernetes.io/pod-deletion-cost";
 
-  /** Others have none, which is 0. */
+  /** The cost of a pod that is removed first. Unannotated pods have cost 0. */
   private static final String FIRST = "-1000";
 
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
@@ -26,10 +29,10 @@ public final class DeletionCosts {
   }
 
   /**
-   * Those go first.
+   * Marks pods to be removed first.
    *
-   * @param selector of the cluster's pods
-   * @param addresses of the pods that are to go
+   * @param selector the label selector of the cluster's pods
+   * @param addresses the IP addresses of the pods to remove
    */
   void goFirst(String namespace, Map<String, String> selector, Collection<String> addresses) {
     Set<String> going = Set.copyOf(addresses);
@@ -41,11 +44,11 @@ public final class DeletionCosts {
   }
 
   /**
-   * One pod that is not busy goes first.
+   * Marks one idle pod to be removed first.
    *
-   * @param selector of the pods
-   * @param busy names of pods
-   * @return false when all are
+   * @param selector the label selector of the candidate pods
+   * @param busy the names of the busy pods
+   * @return false if all pods are busy
    */
   boolean oneGoesFirst(String namespace, Map<String, String> selector, Set<String> busy) {
     Optional<Pod> free =

@@ -3,19 +3,19 @@ package dev.weir.operator.scaling;
 import java.time.Duration;
 
 /**
- * What is asked of a cluster, by all gateways together.
+ * The query demand on a cluster, summed over all gateways.
  *
- * @param queued queries that wait
- * @param running queries that run
- * @param idle how long nothing was asked of it; zero while something is
- * @param asked whether anything was asked of it since the gateways started
- * @param complete whether every gateway that is ready has told; if not, there may be more
+ * @param queued the number of queued queries
+ * @param running the number of running queries
+ * @param idle the time since the last query; zero while queries are active
+ * @param asked whether the cluster has received a query since the gateways started
+ * @param complete whether every ready gateway has reported; if not, the actual demand may be higher
  */
 public record Demand(int queued, int running, Duration idle, boolean asked, boolean complete) {
-  /** Nobody has told anything. */
+  /** The demand when no gateway has reported. */
   static final Demand UNKNOWN = new Demand(0, 0, Duration.ZERO, false, false);
 
-  /** Queries that want a node. */
+  /** Returns the number of queued and running queries. */
   public int wanted() {
     return queued + running;
   }

@@ -14,15 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what is asked of the clusters of Warehouses, by a stream from every gateway. Thread-safe.
+ * Tracks the demand on the clusters of each Warehouse through a stream from every gateway.
+ * Thread-safe.
  */
 public final class DemandFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DemandFeed.class);
 
-  /** How often gateways that have come, gone or broken off are looked for. */
+  /** The interval at which added, removed and disconnected gateways are detected. */
   private static final long LOOK_MILLIS = 1_000;
 
-  /** A Warehouse whose clusters nobody has asked about for so long is not followed any more. */
+  /** The time after which a Warehouse whose demand is not read is no longer tracked. */
   private static final long FORGOTTEN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
   private final Addresses addresses;
@@ -34,9 +35,8 @@ public final class DemandFeed implements AutoCloseable {
           Thread.ofPlatform().daemon().name("demand-feed").factory());
 
   /**
-   * @param passes what lets the operator in to a Warehouse's parts; asked for with each stream
-   * @param more told the Warehouse and the cluster when more is asked of it than before; must not
-   *     wait
+   * @param passes provides the operator's credentials for a Warehouse; called for each new stream
+   * @param more called with the Warehouse and the cluster name when demand rises; must not block
    */
   public DemandFeed(
       Addresses addresses,
@@ -49,7 +49,7 @@ public final class DemandFeed implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** What is asked of a cluster. From the first call on its Warehouse is followed. */
+  /** Returns the demand on a cluster. The first call starts tracking its Warehouse. */
   public Demand of(WarehouseNames warehouse, String cluster) {
     WarehouseFeed feed =
         feeds.computeIfAbsent(
@@ -68,8 +68,12 @@ public final class DemandFeed implements AutoCloseable {
           feed.follow(addresses.gateways(names), () -> passes.apply(names));
         }
       } catch (RuntimeException e) {
-        // The next round tries again.
-        LOG.debug("demand of namespace={} warehouse={}", names.namespace(), names.name(), e);
+        // Retried on the next refresh.
+        LOG.debug(
+            "cannot refresh demand streams namespace={} warehouse={}",
+            names.namespace(),
+            names.name(),
+            e);
       }
     }
   }

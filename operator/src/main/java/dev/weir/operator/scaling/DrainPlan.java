@@ -5,35 +5,36 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which nodes of a cluster are to go, and whether they can: no gateway gives them queries any more,
- * and those that they had have ended. Pure.
+ * The nodes of a cluster to remove, and whether they are drained: no gateway sends them queries and
+ * their running queries have finished. Immutable.
  *
- * @param going nodes that take no new queries from now on
- * @param free whether none of them has anything to do
+ * @param going the nodes that take no new queries from now on
+ * @param free whether all of them are idle
  */
 record DrainPlan(List<ComputeNode> going, boolean free) {
   /**
-   * Gateways look at the list of nodes every second, and a node tells how many queries it has every
-   * two to three; what was told earlier than this after the beginning may lack a query.
+   * The time after the start of a drain from which a node's report is reliable. Gateways refresh
+   * the node list every second and nodes report their query count every two to three seconds, so an
+   * earlier report may miss a query.
    */
   static final long SETTLED_MILLIS = 2_500;
 
   private static final int INCARNATION_CHARS = 9;
 
-  /** Those that go already, then those with the least to do. */
+  /** Orders nodes that are already draining first, then by fewest running queries. */
   private static final Comparator<ComputeNode> IDLEST =
       Comparator.comparing((ComputeNode node) -> node.getDrainingSinceEpochMillis() == 0)
           .thenComparing(ComputeNode::getRunning)
           .thenComparing(ComputeNode::getId);
 
-  /** As a StatefulSet takes its pods away. */
+  /** Orders nodes by descending ordinal, the order in which a StatefulSet removes pods. */
   private static final Comparator<ComputeNode> LAST =
       Comparator.comparingInt(DrainPlan::ordinal).reversed();
 
   /**
-   * @param nodes that live
-   * @param keep how many are to stay
-   * @param ordered whether the pods go in the order of their numbers
+   * @param nodes the live nodes
+   * @param keep the number of nodes to retain
+   * @param ordered whether pods are removed in ordinal order
    */
   static DrainPlan of(List<ComputeNode> nodes, int keep, boolean ordered) {
     List<ComputeNode> going =
@@ -55,7 +56,7 @@ record DrainPlan(List<ComputeNode> going, boolean free) {
     return going.stream().map(ComputeNode::getId).toList();
   }
 
-  /** Whether what meta knows of the nodes is what this says. */
+  /** Returns whether meta already marks exactly this plan's nodes as draining. */
   boolean isKnown(List<ComputeNode> nodes) {
     return nodes.stream()
         .filter(node -> node.getDrainingSinceEpochMillis() > 0)
@@ -65,7 +66,7 @@ record DrainPlan(List<ComputeNode> going, boolean free) {
         .equals(ids().stream().sorted().toList());
   }
 
-  /** Of the pod, whose name a node's id begins with. */
+  /** Returns the ordinal of the node's pod. A node ID begins with the pod name. */
   private static int ordinal(ComputeNode node) {
     String id = node.getId();
     String pod = id.substring(0, Math.max(0, id.length() - INCARNATION_CHARS));

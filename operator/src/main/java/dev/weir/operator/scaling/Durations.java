@@ -3,12 +3,12 @@ package dev.weir.operator.scaling;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Durations as resources write them: {@code 1h30m}, {@code 90s}. Pure. */
+/** Parses durations in the format used by resources, such as {@code 1h30m} or {@code 90s}. */
 final class Durations {
   private Durations() {}
 
   /**
-   * @param text that the schema has let through
+   * @param text a value that has passed CRD schema validation
    */
   static Duration parse(String text) {
     return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));

@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What one gateway tells. Opened once, closed once. Thread-safe. */
+/** The stream of demand reports from one gateway. Cannot be reopened. Thread-safe. */
 final class GatewayStream implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
 
-  /** Three reports that did not come: the gateway repeats itself every two seconds. */
+  /**
+   * The silence after which the stream is considered broken: three missed reports, at one report
+   * every two seconds.
+   */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(6);
 
   private static final int REPORT_BYTES_MAX = 1 << 20;
@@ -39,8 +42,8 @@ final class GatewayStream implements AutoCloseable {
   }
 
   /**
-   * @param name that the gateway has to prove
-   * @param listener told of each report, by a thread of the connection
+   * @param name the host name that the gateway's certificate must contain
+   * @param listener called for each report, on a gRPC thread
    */
   static GatewayStream open(
       HostPort gateway, String name, PartPass pass, Consumer<List<ClusterDemand>> listener) {
@@ -62,7 +65,7 @@ final class GatewayStream implements AutoCloseable {
 
       @Override
       public void onError(Throwable failure) {
-        LOG.debug("demand of gateway={} broke off", gateway, failure);
+        LOG.debug("demand stream failed gateway={}", gateway, failure);
         ended = true;
       }
 
@@ -73,7 +76,7 @@ final class GatewayStream implements AutoCloseable {
     };
   }
 
-  /** Whether nothing more will come. */
+  /** Returns whether the stream has ended or gone silent. */
   boolean isBroken() {
     return ended || silentNanos() > SILENCE_NANOS;
   }
@@ -83,7 +86,7 @@ final class GatewayStream implements AutoCloseable {
     return System.nanoTime() - (last == null ? openedNanos : last.nanos());
   }
 
-  /** What it has told of that cluster. */
+  /** Returns the gateway's last reported demand on a cluster. */
   Demand of(String cluster) {
     Heard last = heard;
     if (last == null || isBroken()) {

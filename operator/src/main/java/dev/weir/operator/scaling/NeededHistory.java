@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** How many nodes one cluster needed within the last while. Not thread-safe. */
+/** The sliding-window maximum of the number of nodes that a cluster needed. Not thread-safe. */
 final class NeededHistory {
   private record Sample(long nanos, int needed) {}
 
@@ -18,10 +18,10 @@ final class NeededHistory {
   }
 
   /**
-   * Adds what is needed now. Of equal ones and smaller ones before only the time of the last
-   * matters, so that no more are kept than there are nodes.
+   * Records the current need. Earlier samples that are not larger can never be the maximum and are
+   * dropped, so the history holds at most one sample per node count.
    *
-   * @param nanos of a clock that only goes on
+   * @param nanos a monotonic clock reading
    */
   void add(long nanos, int needed) {
     if (beganNanos == null) {
@@ -36,7 +36,7 @@ final class NeededHistory {
     }
   }
 
-  /** The most that was needed; null while it was not watched for a whole window. */
+  /** Returns the maximum within the window, or null until a full window has been observed. */
   @Nullable Integer peak(long nanos) {
     if (beganNanos == null || nanos - beganNanos < windowNanos) {
       return null;

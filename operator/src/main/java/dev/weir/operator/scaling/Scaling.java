@@ -4,12 +4,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a look at a cluster's demand.
+ * The result of evaluating a cluster's demand.
  *
- * @param nodes that there should be from now on
- * @param reason why they are other than before; null when they are not
- * @param waiting what has to end before nodes can go; null when none are to
- * @param again when to look again, if nothing calls
+ * @param nodes the desired node count
+ * @param reason why the count changed; null if it did not
+ * @param waiting the condition that blocks a scale-down; null if none is pending
+ * @param again the delay until the next evaluation, unless an event triggers it earlier
  */
 public record Scaling(
     int nodes, @Nullable String reason, @Nullable String waiting, Duration again) {}

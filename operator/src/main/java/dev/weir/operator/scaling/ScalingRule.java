@@ -5,32 +5,33 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many nodes a cluster should have: as many as there is work for, more at once, fewer when
- * there was too little for a while, none when there was none for as long as {@code suspendAfter}.
- * Nobody who wakes without work: a cluster without nodes stays so until something is asked of it.
- * Pure.
+ * Computes the desired node count of a cluster. Scales up immediately, down after a full window of
+ * low demand, and to zero after being idle for {@code suspendAfter}. A cluster without nodes stays
+ * suspended until it receives a query. Has no side effects.
  */
 final class ScalingRule {
   private ScalingRule() {}
 
   /**
-   * What should be.
+   * A scaling decision.
    *
-   * @param nodes that there should be
-   * @param reason why they are other than now; null when they are not
+   * @param nodes the desired node count
+   * @param reason why the count changes; null if it does not
    */
   record Decision(int nodes, @Nullable String reason) {}
 
-  /** Nodes that the work of this moment needs, within no bounds. */
+  /**
+   * Returns the number of nodes that the current demand needs, ignoring the minimum and maximum.
+   */
   static int needed(Autoscaling settings, Demand demand) {
     int each = settings.targetConcurrentQueries();
     return (demand.wanted() + each - 1) / each;
   }
 
   /**
-   * @param now nodes that there should be so far
-   * @param peak most that were needed at once within the window that has just passed; null while it
-   *     was not watched for a whole window
+   * @param now the current desired node count
+   * @param peak the maximum number of nodes needed in the last window; null until a full window has
+   *     been observed
    */
   static Decision decide(Autoscaling settings, int now, Demand demand, @Nullable Integer peak) {
     int needed = bounded(settings, needed(settings, demand));
@@ -52,11 +53,11 @@ final class ScalingRule {
       if (demand.idle().compareTo(until) < 0) {
         enough = 1;
       } else {
-        return new Decision(0, "nothing was asked of it for " + settings.suspendAfter());
+        return new Decision(0, "idle for " + settings.suspendAfter());
       }
     }
     return enough < now
-        ? new Decision(enough, "less work: " + work(settings, demand))
+        ? new Decision(enough, "lower demand: " + work(settings, demand))
         : new Decision(now, null);
   }
 
@@ -65,7 +66,7 @@ final class ScalingRule {
   }
 
   private static String work(Autoscaling settings, Demand demand) {
-    return "%d queries run and %d wait, a node takes %d"
+    return "%d queries running and %d queued, target %d per node"
         .formatted(demand.running(), demand.queued(), settings.targetConcurrentQueries());
   }
 }

@@ -14,20 +14,20 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The streams of one Warehouse's gateways, and what they tell together. Thread-safe. */
+/** Aggregates the demand streams of one Warehouse's gateways. Thread-safe. */
 final class WarehouseFeed implements AutoCloseable {
   private final WarehouseNames warehouse;
   private final Consumer<String> more;
   private final Map<HostPort, GatewayStream> streams = new HashMap<>();
 
-  /** Queries of each cluster when somebody was told last, or fewer since. */
+  /** The query count of each cluster at the last report, used to detect increases. */
   private final Map<String, Integer> told = new HashMap<>();
 
   private boolean known;
   private long usedNanos = System.nanoTime();
 
   /**
-   * @param more told the cluster of which more is asked than before
+   * @param more called with the name of a cluster whose demand has risen
    */
   WarehouseFeed(WarehouseNames warehouse, Consumer<String> more) {
     this.warehouse = warehouse;
@@ -38,12 +38,12 @@ final class WarehouseFeed implements AutoCloseable {
     return warehouse;
   }
 
-  /** How long nobody has asked. */
+  /** Returns the time since the demand was last read. */
   synchronized long unusedNanos() {
     return System.nanoTime() - usedNanos;
   }
 
-  /** Follows exactly those gateways. */
+  /** Opens and closes streams so that exactly the given gateways are tracked. */
   synchronized void follow(Collection<HostPort> gateways, Supplier<PartPass> pass) {
     known = !gateways.isEmpty();
     Set<HostPort> gone = new HashSet<>(streams.keySet());
@@ -77,7 +77,7 @@ final class WarehouseFeed implements AutoCloseable {
     return now > (before == null ? 0 : before);
   }
 
-  /** What is asked of that cluster. */
+  /** Returns the total demand on a cluster. */
   synchronized Demand of(String cluster) {
     usedNanos = System.nanoTime();
     return sum(cluster);

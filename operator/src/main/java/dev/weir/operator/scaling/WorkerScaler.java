@@ -16,14 +16,17 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /**
- * Gives a Warehouse more pods for jobs while jobs wait, and takes away one that has none when no
- * job had to wait for a while. Thread-safe.
+ * Scales the worker pods of a Warehouse: adds pods while jobs are waiting, and removes an idle pod
+ * when no job has had to wait for a full window. Thread-safe.
  */
 public final class WorkerScaler {
-  /** A worker with room takes a job at once; what waits for longer waits for room. */
+  /**
+   * A worker with a free slot takes a job immediately, so a longer wait indicates a lack of
+   * capacity.
+   */
   private static final long WAIT_MILLIS_MAX = 10_000;
 
-  /** The most that one request lists. */
+  /** The job list path, with the largest page size that the API allows. */
   private static final String JOBS = "/api/v1/jobs?limit=1000";
 
   private final Function<Warehouse, WeirApi> apis;
@@ -32,8 +35,8 @@ public final class WorkerScaler {
   private final InstantSource clock;
 
   /**
-   * @param apis have the jobs
-   * @param window how long no job must have waited before a pod goes
+   * @param apis provides the REST clients that list the jobs
+   * @param window how long no job must have waited before a pod is removed
    */
   public WorkerScaler(
       Function<Warehouse, WeirApi> apis,
@@ -47,11 +50,11 @@ public final class WorkerScaler {
   }
 
   /**
-   * How many pods there should be.
+   * Returns the desired number of worker pods.
    *
-   * @param warehouse with {@code spec.worker}, whose web servers answer
-   * @param pods that there are so far
-   * @param selector of them
+   * @param warehouse a Warehouse with {@code spec.worker} whose web servers are ready
+   * @param pods the current worker rollout
+   * @param selector the label selector of the worker pods
    */
   public int look(Warehouse warehouse, Rollout pods, Map<String, String> selector) {
     int now = pods.wanted();
@@ -65,7 +68,7 @@ public final class WorkerScaler {
       WeirApi api = apis.apply(warehouse);
       long time = clock.millis();
       if (hasWaited(api.get(JOBS + "&state=QUEUED"), time, 0)) {
-        // Those that were added last may be enough once they work.
+        // Wait for recently added pods: they may be enough once they are ready.
         return pods.ready() < now ? now : Math.min(most, 2 * now);
       }
       if (now == fewest || hasWaited(api.get(JOBS), time, time - window.toMillis())) {
@@ -82,7 +85,10 @@ public final class WorkerScaler {
     }
   }
 
-  /** Whether one of those jobs waits for long, or did before it began after {@code since}. */
+  /**
+   * Returns whether any job has been queued for too long, or started after {@code since} following
+   * a long wait.
+   */
   private static boolean hasWaited(JsonNode jobs, long now, long since) {
     for (JsonNode job : jobs) {
       boolean waits = job.path("state").asText().equals("QUEUED");

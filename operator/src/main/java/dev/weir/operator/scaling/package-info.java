@@ -1,4 +1,4 @@
-/** How many nodes a ComputeCluster has, where Weir decides. */
+/** Autoscaling of compute clusters and workers. */
 @NullMarked
 package dev.weir.operator.scaling;
 

@@ -10,11 +10,11 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.StringWriter;
 
-/** What the operator counts, for Prometheus. */
+/** The operator's Prometheus endpoint. */
 @Path("/metrics")
 public final class MetricsResource {
 
-  /** Every metric, in the format that the scraper asks for. */
+  /** Returns all metrics in the format that the scraper requests. */
   @GET
   public Response scrape(@HeaderParam(HttpHeaders.ACCEPT) String accept) throws IOException {
     String format = TextFormat.chooseContentType(accept);

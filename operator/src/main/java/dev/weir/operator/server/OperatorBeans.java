@@ -14,7 +14,10 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
 
-/** The operator of this process. Its client is configured as every pod's is, or by KUBECONFIG. */
+/**
+ * Creates and runs the operator of this process. The client uses the in-cluster configuration or
+ * KUBECONFIG.
+ */
 @Singleton
 public class OperatorBeans {
   private static final int LEASE_LOST = 3;
@@ -29,7 +32,10 @@ public class OperatorBeans {
           InstantSource.system(),
           OperatorBeans::halt);
 
-  /** At once: an orderly stop would wait for reconciles that are not this process's any more. */
+  /**
+   * Halts immediately: a graceful shutdown would wait for reconciles that this process may no
+   * longer run.
+   */
   private static void halt() {
     Runtime.getRuntime().halt(LEASE_LOST);
   }

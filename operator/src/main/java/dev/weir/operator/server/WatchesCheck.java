@@ -6,7 +6,10 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready means that every watch works; whether this process leads does not matter. */
+/**
+ * The readiness check. It passes when every informer is healthy, whether or not this replica is the
+ * leader.
+ */
 @Readiness
 @Singleton
 public class WatchesCheck implements HealthCheck {

@@ -1,4 +1,7 @@
-/** The process around the operator: start, stop, health, metrics. Only here is Quarkus known. */
+/**
+ * The operator process: startup, shutdown, health and metrics. The only operator package that
+ * depends on Quarkus.
+ */
 @NullMarked
 package dev.weir.operator.server;
 
