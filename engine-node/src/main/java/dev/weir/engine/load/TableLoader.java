@@ -45,8 +45,8 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads files into tables: what COPY, an upload and {@code weir load} share. A load is one commit:
- * all rows, or none, or all but those that were put aside and reported. Thread-safe.
+ * Loads files into tables for COPY, uploads and {@code weir load}. A load is one atomic commit of
+ * all rows, except any that were rejected and reported. Thread-safe.
  */
 public final class TableLoader {
   private final TableWriter writer;
@@ -75,14 +75,14 @@ public final class TableLoader {
   }
 
   /**
-   * Loads the files with one schema and one commit. They may be anywhere on this machine: who may
-   * name which file is decided by the caller of this method.
+   * Loads the files with one schema and one commit. The files may be at any local path: the caller
+   * of this method must authorize access to them.
    *
-   * @param context whose caller needs INSERT on the table (UPDATE as well to replace rows), or
-   *     CREATE in the namespace when the load makes the table
+   * @param context its caller needs INSERT on the table (and UPDATE to replace rows), or CREATE on
+   *     the namespace if the load creates the table
    * @throws WeirException TABLE_NOT_FOUND, BAD_INPUT_FILE, PRIMARY_KEY_NULL, PRIMARY_KEY_DUPLICATE,
-   *     COLUMN_NOT_FOUND, DISK_FULL, COMMIT_CONFLICT and so on: nothing was loaded
-   * @throws InterruptedException when it was cancelled; nothing was loaded
+   *     COLUMN_NOT_FOUND, DISK_FULL, COMMIT_CONFLICT and others; nothing was loaded
+   * @throws InterruptedException if the load was cancelled; nothing was loaded
    */
   public WriteResult load(
       QueryContext context,
@@ -96,7 +96,7 @@ public final class TableLoader {
       try {
         return loadOnce(context, name, files, options, progress);
       } catch (WeirException failure) {
-        // Somebody else took the numbers that this load has given: number the rows anew.
+        // A concurrent write used the keys that this load generated, so generate them again.
         boolean raced =
             options.generateKey() != null && failure.code() == ErrorCode.PRIMARY_KEY_DUPLICATE;
         if (!raced || attempt >= writer.config().commitAttemptsMax()) {
@@ -113,15 +113,15 @@ public final class TableLoader {
           ErrorCode.BAD_REQUEST,
           "%s has %d values for %d files"
               .formatted(FileOption.SHA256.name(options.tool()), digests.length, files.size()),
-          "Specify one for each file, in order and separated by commas.");
+          "Specify one checksum for each file, in order and separated by commas.");
     }
     for (int i = 0; i < files.size(); i++) {
       LoadFile file = files.get(i);
       if (!Files.isRegularFile(file.path()) || !Files.isReadable(file.path())) {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
-            "the file " + file.name() + " is not there, or cannot be read",
-            "Give the path of a file.");
+            "the file " + file.name() + " does not exist or is not readable",
+            "Specify the path of a readable file.");
       }
       if (digests.length > 0) {
         FileDigest.require(file.path(), file.name(), digests[i].strip());
@@ -175,8 +175,8 @@ public final class TableLoader {
       if (!input.hasRows()) {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
-            "the file has names of columns and no row, so nobody knows their types",
-            "Make the table with CREATE TABLE and load the file then.");
+            "cannot infer the column types: the file has a header but no rows",
+            "Create the table with CREATE TABLE, then load the file.");
       }
       TableDefinition definition = define(input.inferColumns(), options);
       Transaction made =
@@ -207,7 +207,7 @@ public final class TableLoader {
           missing.code(),
           String.valueOf(missing.getMessage()),
           missing.hint()
-              + " To make it, name its primary key: "
+              + " To create the table, specify its primary key: "
               + FileOption.PRIMARY_KEY.with("id", options.tool())
               + ".",
           missing);
@@ -221,7 +221,7 @@ public final class TableLoader {
       case FAIL ->
           throw new WeirException(
               ErrorCode.ALREADY_EXISTS,
-              "there is a table " + name,
+              "the table " + name + " already exists",
               "Append to it, replace it, or choose another name.");
       case REPLACE -> {
         access.require(name, RelationKind.TABLE, Privilege.DROP, context);
@@ -230,7 +230,7 @@ public final class TableLoader {
     };
   }
 
-  /** The SQL engine says how much of a file it has read as a share of it. */
+  /** Converts DuckDB's progress percentage to bytes of the input files. */
   private static Progress inBytes(List<LoadFile> files, Progress progress) {
     long size = files.stream().mapToLong(file -> file.path().toFile().length()).sum();
     return new Progress() {
@@ -246,7 +246,7 @@ public final class TableLoader {
     };
   }
 
-  /** What stays the same during one load. */
+  /** The state that is fixed for the duration of one load. */
   private record Load(
       TableLayout layout,
       LoadOptions options,
@@ -300,7 +300,10 @@ public final class TableLoader {
     }
   }
 
-  /** Names that the columns of the file probably have: those of the table, or of its key. */
+  /**
+   * Returns the expected column names of the file: those of the existing table, or else of the
+   * primary key.
+   */
   private static Set<String> knownNames(@Nullable Table there, LoadOptions options) {
     List<String> names =
         there == null

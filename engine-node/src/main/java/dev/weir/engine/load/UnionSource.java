@@ -15,9 +15,9 @@ import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
 /**
- * The rows of several files, each converted to the table's types on its own.
+ * The rows of several files, each converted to the table's types separately.
  *
- * @param lastFileWins whether a row replaces the rows with its key in earlier files
+ * @param lastFileWins whether a row replaces rows with the same key from earlier files
  */
 record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource {
   private static final String FILE = "weir_file_number";
@@ -40,7 +40,7 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
         .formatted(query, FILE, FILE, SqlText.names(layout.keyColumns()));
   }
 
-  /** A balanced tree, because the SQL engine limits the depth of a statement. */
+  /** Builds a balanced tree of unions, because DuckDB limits the nesting depth of a statement. */
   private String union(TableLayout layout, int from, int to) {
     if (to - from == 1) {
       String rows = parts.get(from).source().query(layout);
@@ -105,7 +105,8 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
   }
 
   /**
-   * @throws WeirException the failure itself when the row is found: a number cannot name the file
+   * @throws WeirException the NULL violation itself if the row is found, because a row number alone
+   *     does not identify the file
    */
   @Override
   public long firstNull(StatementRun run, TableLayout layout, String column)

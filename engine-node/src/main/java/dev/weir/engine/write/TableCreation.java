@@ -9,7 +9,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 
-/** Makes tables: empty ones, and ones that are there with their first rows or not at all. */
+/** Creates tables, either empty or atomically together with their first rows. */
 public final class TableCreation {
   private static final Namespace DEFAULT_NAMESPACE = Namespace.of("default");
 
@@ -21,25 +21,25 @@ public final class TableCreation {
     this.access = access;
   }
 
-  /** A step that may be cancelled. */
+  /** An interruptible step. */
   @FunctionalInterface
   public interface Step<T> {
     T run() throws InterruptedException;
   }
 
-  /** Makes an empty table. */
+  /** Creates an empty table. */
   public void create(TableIdentifier name, TableDefinition definition, QueryContext context) {
     CatalogCalls.run("create the table " + name, () -> builder(name, definition, context).create());
   }
 
-  /** Makes an empty table in the place of one of that name. */
+  /** Replaces the table of this name with an empty one. */
   public void replace(TableIdentifier name, TableDefinition definition, QueryContext context) {
     CatalogCalls.run(
         "replace the table " + name,
         () -> beginReplace(name, definition, context).commitTransaction());
   }
 
-  /** Begins a table that is there once the transaction is committed. */
+  /** Starts a transaction that creates the table when it is committed. */
   public Transaction begin(TableIdentifier name, TableDefinition definition, QueryContext context) {
     return CatalogCalls.call(
         "create the table " + name,
@@ -48,7 +48,9 @@ public final class TableCreation {
                 builder(name, definition, context).createTransaction(), context));
   }
 
-  /** Begins a table that takes the place of one of that name, if there is one. */
+  /**
+   * Starts a transaction that replaces the table of this name, or creates it if it does not exist.
+   */
   public Transaction beginReplace(
       TableIdentifier name, TableDefinition definition, QueryContext context) {
     return CatalogCalls.call(
@@ -63,7 +65,7 @@ public final class TableCreation {
         });
   }
 
-  /** Runs the steps that end in the commit of {@code creation}. */
+  /** Runs the step that commits {@code creation}, translating catalog failures. */
   public <T> T finish(Transaction creation, Step<T> step) throws InterruptedException {
     try {
       return step.run();
@@ -86,14 +88,14 @@ public final class TableCreation {
         .withProperties(definition.properties());
   }
 
-  // The one namespace that is there without anybody having made it.
+  // The default namespace is the only one that is created implicitly.
   private void makeDefaultNamespace(QueryContext context) {
     SupportsNamespaces namespaces = catalogs.namespaces(context.caller());
     if (!namespaces.namespaceExists(DEFAULT_NAMESPACE)) {
       try {
         namespaces.createNamespace(DEFAULT_NAMESPACE);
       } catch (AlreadyExistsException expected) {
-        // Somebody else was faster.
+        // Created concurrently by another statement.
         return;
       }
     }

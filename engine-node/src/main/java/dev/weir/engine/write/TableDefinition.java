@@ -27,25 +27,25 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table that is to be made. Immutable.
+ * The definition of a table to create. Immutable.
  *
- * @param schema with the primary key as its identifier fields
- * @param partitioning how its files are split
- * @param sortOrder the primary key, then what the statement orders by
- * @param properties of Iceberg
+ * @param schema the schema, with the primary key as its identifier fields
+ * @param partitioning the partition spec
+ * @param sortOrder the primary key, followed by the statement's ORDER BY columns
+ * @param properties the Iceberg table properties
  */
 public record TableDefinition(
     Schema schema,
     PartitionSpec partitioning,
     SortOrder sortOrder,
     Map<String, String> properties) {
-  /** The most columns that a table may have. */
+  /** Maximum number of columns in a table. */
   public static final int COLUMNS_MAX = 2_000;
 
-  /** A column before it has an id; {@code comment} may be null. */
+  /** A column that has no field ID yet. {@code comment} may be null. */
   private record Column(String name, Type type, boolean required, @Nullable String comment) {}
 
-  /** The table that CREATE TABLE describes. */
+  /** Returns the definition given by a CREATE TABLE statement. */
   public static TableDefinition declared(List<ColumnDefinition> columns, TableClauses clauses) {
     requireCount(columns.size());
     AtomicInteger ids = new AtomicInteger(columns.size());
@@ -62,9 +62,9 @@ public record TableDefinition(
   }
 
   /**
-   * The table for the columns of a query or file.
+   * Derives a definition from the columns of a query or file.
    *
-   * @param columns name and type as DuckDB's DESCRIBE prints it
+   * @param columns the names and types as reported by DuckDB's DESCRIBE
    */
   public static TableDefinition derived(
       List<Map.Entry<String, String>> columns, TableClauses clauses) {
@@ -86,8 +86,11 @@ public record TableDefinition(
       throw new WeirException(
           ErrorCode.TOO_MANY_COLUMNS,
           String.format(
-              Locale.ROOT, "%,d columns, a table or view may have %,d", count, COLUMNS_MAX),
-          "Keep what belongs together in a STRUCT, or make several tables.");
+              Locale.ROOT,
+              "%,d columns exceed the limit of %,d for a table or view",
+              count,
+              COLUMNS_MAX),
+          "Group related columns in a STRUCT, or split the table.");
     }
   }
 
@@ -98,8 +101,8 @@ public record TableDefinition(
       throw new WeirException(
           ErrorCode.PRIMARY_KEY_MISSING,
           "the table has no primary key",
-          "Every table has one: add PRIMARY KEY (column, …). A load can number its rows:"
-              + " GENERATE_KEY id.");
+          "Every table needs one: add PRIMARY KEY (column, …). A load can generate a "
+              + "key with GENERATE_KEY id.");
     }
     List<Types.NestedField> fields = new ArrayList<>();
     Set<Integer> keyIds = new HashSet<>();
@@ -125,7 +128,7 @@ public record TableDefinition(
   }
 
   /**
-   * @throws WeirException ALREADY_EXISTS when two columns have one name for SQL
+   * @throws WeirException ALREADY_EXISTS if two column names are equal, ignoring case
    */
   public static void requireDistinct(List<String> columns) {
     Map<String, String> seen = new HashMap<>();
@@ -134,10 +137,10 @@ public record TableDefinition(
       if (before != null) {
         throw new WeirException(
             ErrorCode.ALREADY_EXISTS,
-            "the column " + column + " is there twice",
+            "the column " + column + " appears twice",
             before.equals(column)
-                ? "Give each column a name of its own: SELECT a AS x, b AS y."
-                : "SQL does not tell " + before + " from " + column + ": rename one.");
+                ? "Give each column a unique name: SELECT a AS x, b AS y."
+                : "Column names are case-insensitive: rename " + before + " or " + column + ".");
       }
     }
   }
@@ -152,7 +155,8 @@ public record TableDefinition(
               + " is "
               + SqlTypeNames.of(column.type())
               + ", which cannot be part of a primary key",
-          "Keys are whole numbers, decimals, text, dates, times, UUIDs, BOOLEAN or BLOB.");
+          "Use a key of an integer, decimal, string, date, time, timestamp, UUID, "
+              + "BOOLEAN or BLOB type.");
     }
   }
 
@@ -167,7 +171,7 @@ public record TableDefinition(
               .orElseThrow(() -> unknown(name, columns, what));
       if (exact.contains(found)) {
         throw new WeirException(
-            ErrorCode.ALREADY_EXISTS, what + " names the column " + found + " twice");
+            ErrorCode.ALREADY_EXISTS, what + " lists the column " + found + " twice");
       }
       exact.add(found);
     }
@@ -178,7 +182,7 @@ public record TableDefinition(
     List<String> names = columns.stream().map(Column::name).toList();
     return new WeirException(
         ErrorCode.COLUMN_NOT_FOUND,
-        what + " names the column " + name + ", which the table does not have",
+        what + " refers to the column " + name + ", which the table does not have",
         NearestName.of(name, names).map(nearest -> "Did you mean " + nearest + "?").orElse(null));
   }
 
@@ -209,8 +213,8 @@ public record TableDefinition(
                 + SqlTypeNames.of(schema.findType(name))
                 + ": "
                 + refused.getMessage(),
-            "Dates and timestamps have year, month and day, timestamps hour too; each column is"
-                + " split in one way.",
+            "Use year, month or day for dates and timestamps, and hour only for "
+                + "timestamps. Use only one transform per column.",
             refused);
       }
     }

@@ -24,15 +24,16 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.PropertyUtil;
 
 /**
- * How the files of a table are to be written. Immutable.
+ * Describes how a table's data files are written. Immutable.
  *
- * @param schema of the table now
- * @param partitioning a file holds rows of one partition
- * @param keyColumns the primary key in order; empty for a table of another engine without one
- * @param orderBy terms of the ORDER BY of every file, the key first; empty: as the rows come
- * @param fileBytes where a file is closed and the next begun
- * @param rowGroupRows rows of a row group
- * @param pages Parquet's version of data pages, {@code V1} or {@code V2}
+ * @param schema the table's current schema
+ * @param partitioning the partition spec; each file holds rows of one partition
+ * @param keyColumns the primary key columns in order; empty for another engine's table without a
+ *     key
+ * @param orderBy the ORDER BY terms of every file, key first; empty for no sorting
+ * @param fileBytes the target file size
+ * @param rowGroupRows the number of rows per row group
+ * @param pages the Parquet data page version, {@code V1} or {@code V2}
  */
 public record TableLayout(
     Schema schema,
@@ -42,18 +43,18 @@ public record TableLayout(
     long fileBytes,
     int rowGroupRows,
     String pages) {
-  /** Property of a table: rows of a row group. */
+  /** The table property for the number of rows per row group. */
   static final String ROW_GROUP_ROWS = "weir.row-group-rows";
 
-  /** Iceberg's property for the version of data pages, {@code v1} where a table does not say. */
+  /** Iceberg's table property for the data page version; defaults to {@code v1}. */
   static final String PAGE_VERSION = "write.parquet.page-version";
 
   static final int ROW_GROUP_ROWS_DEFAULT = 122_880;
   static final long FILE_BYTES_DEFAULT = 500_000_000L;
 
   /**
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for a table that Weir only reads: SQL does not
-   *     tell its columns apart, or it would lose nanoseconds
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if Weir can only read the table: its column names
+   *     differ only in case, or it has nanosecond timestamps
    */
   public static TableLayout of(Table table) {
     DistinctColumns.require(table.name(), table.schema());
@@ -76,16 +77,16 @@ public record TableLayout(
     if (nanoseconds != null) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the table has timestamps with nanoseconds, which Weir reads as microseconds: a file that"
-              + " it wrote would lose the rest",
-          "Write it with the engine that made it, or copy it: CREATE TABLE … PRIMARY KEY (…) AS"
-              + " SELECT.");
+          "cannot write to a table with nanosecond timestamps: Weir would truncate them"
+              + " to microseconds",
+          "Write to the table with the engine that created it, or copy it: CREATE TABLE"
+              + " … PRIMARY KEY (…) AS SELECT.");
     }
   }
 
   /**
-   * How rows are written that are there already: with the columns in which newer tables keep which
-   * row it is and when it was last changed.
+   * Returns the layout for rewriting existing rows, which adds the row lineage columns if the table
+   * supports them.
    */
   public TableLayout withHistory(Table table) {
     return TableUtil.supportsRowLineage(table)
@@ -100,12 +101,11 @@ public record TableLayout(
         : this;
   }
 
-  /** The same with row groups of another size. */
   TableLayout withRowGroupRows(int rows) {
     return new TableLayout(schema, partitioning, keyColumns, orderBy, fileBytes, rows, pages);
   }
 
-  // Iceberg keeps the key as a set; its order is the one that files are sorted by.
+  // Iceberg stores the key columns as a set, so their order is taken from the sort order.
   private static List<String> keyColumns(Schema schema, SortOrder order) {
     Set<Integer> ids = schema.identifierFieldIds();
     List<String> columns = new ArrayList<>();
@@ -140,7 +140,7 @@ public record TableLayout(
     return List.copyOf(terms);
   }
 
-  /** The column of that name, in any case when the exact one is not there. */
+  /** Returns the column with this name, falling back to a case-insensitive match. */
   Optional<Types.NestedField> find(String name) {
     Types.NestedField exact = schema.asStruct().field(name);
     return exact != null
@@ -149,9 +149,9 @@ public record TableLayout(
   }
 
   /**
-   * The column of that name.
+   * Returns the column with this name.
    *
-   * @throws WeirException COLUMN_NOT_FOUND, with the nearest name as a hint
+   * @throws WeirException COLUMN_NOT_FOUND, with the closest name as a hint
    */
   public Types.NestedField column(String name) {
     return find(name)
@@ -162,8 +162,9 @@ public record TableLayout(
   }
 
   /**
-   * What tells one row from another: the key, or every column of a table that has none. There,
-   * equal rows are changed together, as a condition cannot tell them apart either.
+   * Returns the columns that identify a row: the primary key, or all columns if there is none.
+   * Identical rows are then changed together, which is correct because no condition can distinguish
+   * them.
    */
   List<String> identity() {
     return keyColumns.isEmpty()

@@ -12,15 +12,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.iceberg.TableProperties;
 
-/** The options of a table, as WITH and SET write them, as properties of Iceberg. Stateless. */
+/** Translates the table options of WITH and SET clauses to Iceberg table properties. */
 public final class TableOptions {
-  /** Text bounds are exact up to so many characters, cut behind them. */
+  /** String bounds are truncated to this many characters. */
   private static final int BOUND_CHARACTERS = 64;
 
   private static final List<String> NAMES =
       List.of("target_file_size", "row_group_rows", "format_version", "comment");
 
-  /** The last says that the table follows a Table resource. */
+  /**
+   * Prefixes of properties that are passed through unchanged. {@code weir.managed} marks a table
+   * that is managed by a Table resource.
+   */
   private static final List<String> PASSED_ON =
       List.of("write.", "commit.", "history.", "read.", "gc.", "weir.managed");
 
@@ -50,10 +53,10 @@ public final class TableOptions {
   }
 
   /**
-   * Options of a table that is there.
+   * Translates options for an existing table.
    *
-   * @throws WeirException BAD_REQUEST for a name or value that is not known, and for what a table
-   *     keeps for ever
+   * @throws WeirException BAD_REQUEST for an unknown option, an invalid value or an immutable
+   *     option
    */
   public static Map<String, String> changes(Map<String, String> options) {
     Map<String, String> properties = new LinkedHashMap<>();
@@ -82,7 +85,7 @@ public final class TableOptions {
         if (PASSED_ON.stream().noneMatch(name::startsWith)) {
           throw new WeirException(
               ErrorCode.BAD_REQUEST,
-              "no table option " + name,
+              "unknown table option " + name,
               NearestName.of(name, NAMES)
                   .map(nearest -> "Did you mean " + nearest + "?")
                   .orElse("Options: " + String.join(", ", NAMES) + "."));
@@ -111,7 +114,7 @@ public final class TableOptions {
         return bytes.longValue();
       }
     }
-    throw wrong(name, value, "It is a size from 1KB to 100GB, such as '500MB'.");
+    throw wrong(name, value, "Specify a size from 1KB to 100GB, such as '500MB'.");
   }
 
   private static String rows(String name, String value) {
@@ -123,14 +126,14 @@ public final class TableOptions {
       }
     }
     throw wrong(
-        name, value, "It is from " + ROW_GROUP_ROWS_MIN + " to " + ROW_GROUP_ROWS_MAX + " rows.");
+        name, value, "Specify from " + ROW_GROUP_ROWS_MIN + " to " + ROW_GROUP_ROWS_MAX + " rows.");
   }
 
   private static String version(String value) {
     if (value.equals("2") || value.equals("3")) {
       return value;
     }
-    throw wrong("format_version", value, "It is 2 or 3.");
+    throw wrong("format_version", value, "Specify 2 or 3.");
   }
 
   private static WeirException wrong(String name, String value, String hint) {

@@ -27,8 +27,8 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds rows to tables. The files are written once; a commit that loses a race only repeats the
- * check of keys against what the winner has added. Thread-safe.
+ * Appends rows to tables. The files are written once; after a commit conflict, only the primary key
+ * check is repeated against the new snapshot. Thread-safe.
  */
 public final class TableWriter {
   private final WriteEngine engine;
@@ -69,12 +69,12 @@ public final class TableWriter {
   }
 
   /**
-   * Adds the rows of {@code source}.
+   * Appends the rows of {@code source}.
    *
-   * @param check what the caller may write
-   * @param record of the load that brings them; one that has happened meanwhile adds nothing
+   * @param check the row policy that the rows must satisfy
+   * @param record the load's ID; nothing is added if that load was committed concurrently
    * @throws WeirException PRIMARY_KEY_NULL, PRIMARY_KEY_DUPLICATE, NULL_NOT_ALLOWED, TYPE_MISMATCH,
-   *     VALUE_ERROR, DISK_FULL, COMMIT_CONFLICT and so on: nothing was added
+   *     VALUE_ERROR, DISK_FULL, COMMIT_CONFLICT and others; nothing was added
    */
   public WriteResult append(
       Table table,
@@ -98,7 +98,7 @@ public final class TableWriter {
     }
   }
 
-  /** Adds the rows of {@code source} to a table that the same transaction creates. */
+  /** Writes the rows of {@code source} to a table that the same transaction creates. */
   public WriteResult create(
       Transaction creation,
       RowSource source,
@@ -115,7 +115,7 @@ public final class TableWriter {
           published,
           work,
           () -> {
-            // Without rows, a snapshot is still needed to record the write id.
+            // Even without rows, a snapshot is needed to record the write ID.
             WriteId writeId = WriteId.of(context);
             if (!published.isEmpty() || writeId.value() != null) {
               AppendFiles append = creation.newAppend().scanManifestsWith(ManifestWork.of(table));
@@ -136,7 +136,7 @@ public final class TableWriter {
     return files.stream().mapToLong(WrittenFile::rows).sum();
   }
 
-  /** Writes the rows as files and holds them against NOT NULL and against each other. */
+  /** Writes the rows to staged files and checks them for NOT NULL violations and duplicate keys. */
   List<WrittenFile> write(
       RowSource source,
       TableLayout layout,
@@ -212,7 +212,10 @@ public final class TableWriter {
     }
   }
 
-  /** False when the load had happened already; then nothing was added. */
+  /**
+   * Commits, retrying on conflicts. Returns false, having added nothing, if the load was already
+   * committed.
+   */
   private boolean commitAppend(
       Table table,
       TableLayout layout,
@@ -266,7 +269,7 @@ public final class TableWriter {
           lost = failure;
         }
       }
-      throw lost == null ? new IllegalStateException("no attempt was made") : lost;
+      throw lost == null ? new IllegalStateException("no commit was attempted") : lost;
     } catch (IOException failure) {
       withdraw(published, failure);
       throw SqlFailures.of(failure);
@@ -327,7 +330,10 @@ public final class TableWriter {
     }
   }
 
-  /** Runs a commit of published files; when it fails they are withdrawn. */
+  /**
+   * Runs a commit of published files. They are deleted if it fails, and left in the journal if its
+   * outcome is unknown.
+   */
   public void committing(List<DataFile> published, StagedWork work, Runnable commit) {
     try {
       commit.run();
@@ -344,7 +350,10 @@ public final class TableWriter {
     }
   }
 
-  /** Deletes the files of a failed statement. During an outage they are left to VACUUM. */
+  /**
+   * Deletes the files of a failed statement. During an object store outage they are left for
+   * VACUUM.
+   */
   void withdraw(List<DataFile> published, Exception cause) {
     if (CommitFailures.isCatalogWithoutStore(cause)) {
       return;

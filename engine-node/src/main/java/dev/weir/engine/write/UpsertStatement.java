@@ -19,10 +19,10 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 
 /**
- * An INSERT with ON CONFLICT against a table as it is now.
+ * An INSERT … ON CONFLICT, bound to the table's current layout.
  *
- * @param name of the table
- * @param columns that the rows of the statement have values for, in their order
+ * @param name the table name
+ * @param columns the columns that the statement provides values for, in order
  */
 record UpsertStatement(
     TableIdentifier name,
@@ -33,8 +33,8 @@ record UpsertStatement(
     TableLayout layout) {
 
   /**
-   * @throws WeirException STATEMENT_NOT_SUPPORTED when the columns that conflict are not the
-   *     primary key, or are to change
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if the conflict target is not the primary key, or
+   *     a key column is assigned
    */
   UpsertStatement {
     Set<String> key = Set.copyOf(layout.keyColumns());
@@ -44,7 +44,7 @@ record UpsertStatement(
       throw refusal(
           insert,
           conflict.offset(),
-          "rows conflict when they have the same primary key, and in no other way",
+          "the ON CONFLICT target must be the primary key",
           "Write ON CONFLICT (" + String.join(", ", layout.keyColumns()) + ").");
     }
     conflict.assignments().stream()
@@ -55,8 +55,10 @@ record UpsertStatement(
               throw refusal(
                   insert,
                   each.offset(),
-                  "the column " + each.column() + " is part of the primary key",
-                  "ON CONFLICT changes the other columns. UPDATE changes keys.");
+                  "ON CONFLICT cannot change the column "
+                      + each.column()
+                      + ", which is part of the primary key",
+                  "Assign only non-key columns. To change a key, use UPDATE.");
             });
   }
 
@@ -67,13 +69,15 @@ record UpsertStatement(
         .error(ErrorCode.STATEMENT_NOT_SUPPORTED, offset, 1, message, hint);
   }
 
-  /** The rows that the statement leaves, with all columns of the table in their order. */
+  /** Returns a query for the rows to write, with all table columns in order. */
   ComposedSql query() {
     ComposedSql query = new ComposedSql();
     return conflict.assignments().isEmpty() ? newRows(query) : allRows(query);
   }
 
-  /** Rows whose keys are not there; of several with one key the first. */
+  /**
+   * DO NOTHING: selects the rows whose key is not in the table, keeping the first row for each key.
+   */
   private ComposedSql newRows(ComposedSql query) {
     query.add("SELECT " + join(layout.schema().columns(), this::given));
     query.add(" FROM (SELECT *, row_number() OVER () AS weir_row FROM (");
@@ -85,7 +89,7 @@ record UpsertStatement(
         .add(" ORDER BY weir_row) = 1");
   }
 
-  /** New rows, and old ones as they are to be. */
+  /** DO UPDATE: selects the new rows and the updated versions of existing rows. */
   private ComposedSql allRows(ComposedSql query) {
     Map<String, SqlSlice> values = ChangeStatement.values(conflict.assignments(), layout);
     String isNew = alias() + "." + SqlText.name(layout.keyColumns().getFirst()) + " IS NULL";
@@ -104,7 +108,8 @@ record UpsertStatement(
       query.add(" END");
       before = ", ";
     }
-    // One column of that name: so names without a table are those of the rows that are there.
+    // Pack the new row into one struct named "excluded", so that unqualified names resolve to the
+    // existing row.
     query.add(
         " FROM (SELECT struct_pack("
             + join(
@@ -134,8 +139,9 @@ record UpsertStatement(
   }
 
   /**
-   * The statement's value for a column. Keys are cast to be compared. As in DuckDB, the other
-   * values of a VALUES list have their column's type, and those of a query retain their own.
+   * Returns the statement's value for a column. Keys are cast for comparison. As in DuckDB, other
+   * values have their column's type if they come from a VALUES list, and keep their own type if
+   * they come from a query.
    */
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());

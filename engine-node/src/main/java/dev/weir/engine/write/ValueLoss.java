@@ -12,8 +12,8 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes SQL expressions that find the part of a value that a cast to a column would change. Each
- * expression is the text of the first such part, at any depth, or NULL. Pure.
+ * Builds SQL expressions that detect values that a cast to a column's type would change. Each
+ * expression yields the text of the first affected value, at any nesting depth, or NULL.
  */
 public enum ValueLoss {
   /** The column cannot represent the value: a fraction, a time of day or a field would be lost. */
@@ -33,9 +33,9 @@ public enum ValueLoss {
             text || source.startsWith("TIMESTAMP")
                 ? "TRY_CAST(%s AS TIMESTAMP) <> TRY_CAST(%s AS TIMESTAMP)".formatted(value, cast)
                 : null;
-        // A date, or an offset other than zero.
+        // Matches a date or a nonzero offset.
         case TIME -> matches(value, "^\\s*\\d+-\\d+-\\d+|\\d[-+][0:]*[1-9]");
-        // The cast of text to a local timestamp drops its offset.
+        // Casting a string to a local timestamp drops its offset.
         case TIMESTAMP, TIMESTAMP_NANO ->
             text
                 ? "TRY_CAST(%s AS TIMESTAMPTZ) <> TRY_CAST(%s AS TIMESTAMPTZ)"
@@ -69,10 +69,12 @@ public enum ValueLoss {
 
   private static final int PRINTED_DIGITS_MAX = 100;
 
-  /** The condition for a scalar value; null if no value of the source type has this loss. */
+  /**
+   * Returns the SQL condition for a scalar value, or null if the source type cannot have this loss.
+   */
   abstract @Nullable String condition(String value, String source, Type target);
 
-  /** Returns null if no value of the source type has this loss. */
+  /** Returns the detection expression, or null if the source type cannot have this loss. */
   @Nullable String find(String value, SqlType source, Type target) {
     return find(value, source, target, 0);
   }
@@ -134,13 +136,13 @@ public enum ValueLoss {
     if (to != null) {
       return find(member(struct, field), field.type(), to.type(), depth);
     }
-    // The cast drops a field that the column lacks.
+    // The cast drops any field that the column lacks.
     return this == NARROWED
         ? "(" + SqlText.string(field.name() + ": ") + " || " + text(member(struct, field)) + ")"
         : null;
   }
 
-  /** The same structure with VARCHAR in place of each scalar but BLOB. */
+  /** Returns the same structure with every scalar except BLOB replaced by VARCHAR. */
   public static Type withTextLeaves(Type type) {
     return switch (type.typeId()) {
       case LIST -> Types.ListType.ofOptional(0, withTextLeaves(type.asListType().elementType()));
@@ -171,7 +173,9 @@ public enum ValueLoss {
     return isFractional(source) ? value + " <> trunc(" + value + ")" : null;
   }
 
-  /** A floating-point number counts with the digits of its shortest text: 0.1 has one. */
+  /**
+   * A floating-point number is judged by its shortest string form, so 0.1 has one fractional digit.
+   */
   private static String exceedsScale(String value, int scale) {
     return ("length(rtrim(regexp_extract(%1$s, '\\.(\\d*)', 1), '0'))"
             + " - coalesce(TRY_CAST(regexp_extract(%1$s, '[eE]([-+]?\\d+)', 1) AS BIGINT), 0) > %2$s"
@@ -179,7 +183,7 @@ public enum ValueLoss {
         .formatted(text(value), scale);
   }
 
-  /** A number is retained if it is stored exactly or reads back with the same digits. */
+  /** A number is lossless if it is stored exactly or reads back with the same digits. */
   private static @Nullable String exceedsFloat(String value, String source, Type target) {
     String cast = tryCast(value, target);
     String integer = "TRY_CAST(%s AS HUGEINT) <> TRY_CAST(%s AS HUGEINT)".formatted(value, cast);

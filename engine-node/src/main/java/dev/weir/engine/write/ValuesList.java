@@ -10,17 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query of an INSERT that is a VALUES list, split into its values. DuckDB casts each value of
- * such a list to its target column; in any other position it first coerces the rows to a common
- * type. Immutable.
+ * The VALUES list of an INSERT, split into its values. DuckDB casts each value of such a list to
+ * its target column; in any other position it first coerces the rows to a common type. Immutable.
  *
  * @param query the whole query, which may be parenthesized and have ORDER BY and LIMIT
- * @param rows at least one; they may differ in length
+ * @param rows at least one row; rows may differ in length
  */
 record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
   private static final Set<String> SET_OPERATORS = Set.of("UNION", "EXCEPT", "INTERSECT");
 
-  /** Null for any other query, including a set operation, and for a malformed list. */
+  /**
+   * Parses a VALUES list. Returns null for any other query, including a set operation, and for a
+   * malformed list.
+   */
   static @Nullable ValuesList of(SqlSlice query) {
     String sql = query.text();
     List<Token> tokens = SqlLexer.tokenize(sql);

@@ -40,7 +40,7 @@ public final class VerifiedCommits implements TableOperations {
 
   private static final Duration VERIFY_INTERVAL = Duration.ofMillis(500);
 
-  /** The catalog discards reports. */
+  /** The catalog discards metrics reports, so none are sent. */
   private static final MetricsReporter NO_REPORTS = report -> {};
 
   private final TableOperations catalog;
@@ -57,7 +57,7 @@ public final class VerifiedCommits implements TableOperations {
         CatalogCalls.call(
             "load the table " + name,
             () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
-    // A commit copies the entries of the current manifests when it merges them.
+    // Check the manifest locations, because a commit that merges manifests copies their entries.
     LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
     return new BaseTable(
         new VerifiedCommits(table.operations(), context), table.name(), NO_REPORTS);
@@ -88,8 +88,8 @@ public final class VerifiedCommits implements TableOperations {
     if (base != null && writeId.findRows(base.snapshots()).isPresent()) {
       throw new WeirException(
           ErrorCode.COMMIT_CONFLICT,
-          "another execution of this statement has committed",
-          "Do not run it again.");
+          "another execution of this statement has already committed",
+          "Do not run the statement again.");
     }
     try {
       catalog.commit(base, next);
@@ -101,7 +101,10 @@ public final class VerifiedCommits implements TableOperations {
     }
   }
 
-  /** Returns if the commit is applied, and throws otherwise. */
+  /**
+   * Resolves a commit with an unknown outcome. Returns normally if it is applied, and throws
+   * otherwise.
+   */
   private void decide(@Nullable TableMetadata base, TableMetadata next, RuntimeException first) {
     OptionalLong snapshot = addedSnapshot(next);
     if (snapshot.isEmpty()) {
@@ -119,7 +122,7 @@ public final class VerifiedCommits implements TableOperations {
           throw CommitFailures.of(first, "commit");
         }
         if (CommitFailures.isConflict(last) || last instanceof AlreadyExistsException) {
-          // The table has moved on, so the first request can no longer be applied either.
+          // The table has changed, so the first request can no longer be applied either.
           throw last;
         }
         try {
@@ -169,7 +172,7 @@ public final class VerifiedCommits implements TableOperations {
         : new CommitStateUnknownException(failure);
   }
 
-  /** Returns false if the statement is cancelled. */
+  /** Sleeps before the next attempt. Returns false if the statement is cancelled. */
   private static boolean pause() {
     try {
       Thread.sleep(VERIFY_INTERVAL);

@@ -12,9 +12,9 @@ import java.util.Properties;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Lends SQL engines for Weir's own writing: they read and write files, and no text of a user ever
- * runs on them. Each has the limits of one write. Starting one takes longer than a small write
- * does, so a few that nobody needs are kept. Thread-safe.
+ * A pool of DuckDB instances for Weir's internal write work. They have file access, so they never
+ * run user SQL. Each instance has the resource limits of one write. A few idle instances are
+ * retained, because starting one takes longer than a small write. Thread-safe.
  */
 public final class WriteEngine implements AutoCloseable {
   private static final int IDLE_MAX = 2;
@@ -31,7 +31,7 @@ public final class WriteEngine implements AutoCloseable {
     return config;
   }
 
-  /** An engine that its borrower has alone until it gives it back by closing this. */
+  /** Exclusive use of a DuckDB instance. Closing the lease returns the instance to the pool. */
   public final class Lent implements AutoCloseable {
     private final DuckDBConnection connection;
 
@@ -51,7 +51,7 @@ public final class WriteEngine implements AutoCloseable {
     }
   }
 
-  /** An engine; the caller closes it. */
+  /** Leases an instance. The caller must close the lease. */
   public Lent lend() throws SQLException {
     DuckDBConnection kept;
     synchronized (idle) {
@@ -66,7 +66,7 @@ public final class WriteEngine implements AutoCloseable {
     }
   }
 
-  /** False for an engine that has met an error after which it answers nothing more. */
+  /** Returns false if a fatal error has invalidated the instance. */
   private static boolean isSound(DuckDBConnection connection) {
     try (Statement statement = connection.createStatement()) {
       return statement.execute("SELECT 1");
@@ -88,7 +88,7 @@ public final class WriteEngine implements AutoCloseable {
     settings.setProperty("temp_directory", config.spillFolder().toString());
     settings.setProperty("autoinstall_known_extensions", "false");
     settings.setProperty("autoload_known_extensions", "false");
-    // Files are read once; what is kept of them would only take the memory of other writes.
+    // Files are read only once, so caching them would only take memory from other writes.
     settings.setProperty("enable_external_file_cache", "false");
     DuckDBConnection connection =
         (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", settings);
@@ -99,13 +99,13 @@ public final class WriteEngine implements AutoCloseable {
     return connection;
   }
 
-  /** Ends the engines that nobody has; the others end when they are given back. */
+  /** Closes the idle instances. Leased instances are closed when they are returned. */
   @Override
   public void close() throws IOException {
     try {
       endIdle();
     } catch (SQLException failure) {
-      throw new IOException("an idle SQL engine does not end", failure);
+      throw new IOException("cannot close an idle DuckDB instance", failure);
     }
   }
 

@@ -8,7 +8,7 @@ import org.apache.iceberg.SnapshotUpdate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The id that all executions of one background statement share. It is stored in the summary of the
+ * The ID shared by all executions of one background statement. It is stored in the summary of the
  * statement's snapshot, so the table itself shows whether an interrupted execution committed.
  *
  * @param value null for a statement that is never resubmitted
@@ -22,9 +22,9 @@ record WriteId(@Nullable String value) {
   }
 
   /**
-   * Records the id in the snapshot that {@code update} creates.
+   * Records the ID in the snapshot that {@code update} creates.
    *
-   * @param rows the count that the statement returns
+   * @param rows the row count that the statement returns
    */
   void recordIn(SnapshotUpdate<?> update, long rows) {
     if (value != null) {
@@ -33,7 +33,7 @@ record WriteId(@Nullable String value) {
     }
   }
 
-  /** The count that the statement returned, if one of the snapshots is its commit. */
+  /** Returns the statement's row count, if one of the snapshots is its commit. */
   OptionalLong findRows(Iterable<Snapshot> snapshots) {
     if (value != null) {
       for (Snapshot snapshot : snapshots) {

@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a write has done. Immutable.
+ * The result of a write. Immutable.
  *
- * @param rows that were inserted, changed or deleted
- * @param files data files that were written
- * @param bytes of those files
- * @param rejectedRows that were put aside
- * @param rejectReport key of the report about them in the object store; null when there are none
- * @param notes what the sender of a file should know
+ * @param rows the number of rows inserted, updated or deleted
+ * @param files the number of data files written
+ * @param bytes the total size of those files
+ * @param rejectedRows the number of input rows that were rejected
+ * @param rejectReport the object key of the rejected rows report; null if there is none
+ * @param notes warnings about the input files
  */
 public record WriteResult(
     long rows,
@@ -27,7 +27,7 @@ public record WriteResult(
         rows, files.size(), files.stream().mapToLong(WrittenFile::bytes).sum(), 0, null, List.of());
   }
 
-  /** The same with what is to be told about the file. */
+  /** Returns this result with the given rejected rows and warnings. */
   public WriteResult with(long rejected, @Nullable String report, List<String> told) {
     return new WriteResult(rows, files, bytes, rejected, report, told);
   }

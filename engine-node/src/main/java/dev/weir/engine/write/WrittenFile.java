@@ -8,15 +8,16 @@ import org.apache.iceberg.PartitionSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data file that was written and is not part of a table yet. Immutable.
+ * A data file that has been written but not yet added to a table. Immutable.
  *
- * @param path on this machine
- * @param rows at least 1
- * @param bytes of the whole file
- * @param fields exact statistics by field id
- * @param rowGroupOffsets where each row group starts, ascending
- * @param partitioning of the table when it was written
- * @param partition that all its rows are in; null while that is not known, and without partitions
+ * @param path the local path
+ * @param rows the number of rows, at least 1
+ * @param bytes the file size
+ * @param fields exact statistics by field ID
+ * @param rowGroupOffsets the start offset of each row group, ascending
+ * @param partitioning the table's partition spec when the file was written
+ * @param partition the partition of all its rows; null if not yet determined or if the table is
+ *     unpartitioned
  */
 public record WrittenFile(
     Path path,

@@ -1,4 +1,4 @@
-/** Writing tables: sorted data files, keys, commits, loads, deletes and updates. */
+/** The write path: sorted data files, primary key checks, commits, loads, deletes and updates. */
 @NullMarked
 package dev.weir.engine.write;
 

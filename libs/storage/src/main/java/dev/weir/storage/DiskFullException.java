@@ -2,13 +2,13 @@ package dev.weir.storage;
 
 import java.io.IOException;
 
-/** The disk or quota under the store has no room for what was to be written; nothing was. */
+/** Thrown when the store's disk or quota is full. Nothing was written. */
 public final class DiskFullException extends IOException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param message what was to be written
-   * @param cause what the operating system said
+   * @param message describes the write that failed
+   * @param cause the operating system's error
    */
   public DiskFullException(String message, IOException cause) {
     super(message, cause);

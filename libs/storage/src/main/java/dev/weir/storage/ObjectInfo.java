@@ -1,11 +1,11 @@
 package dev.weir.storage;
 
 /**
- * An object without its bytes.
+ * The metadata of an object.
  *
- * @param key path under the store's root, no leading slash
- * @param size bytes
- * @param etag changes with every write of the key; opaque
- * @param modifiedEpochMillis when it was written
+ * @param key the path under the store's root, without a leading slash
+ * @param size the size in bytes
+ * @param etag an opaque value that changes with every write of the key
+ * @param modifiedEpochMillis the time of the last write
  */
 public record ObjectInfo(String key, long size, String etag, long modifiedEpochMillis) {}

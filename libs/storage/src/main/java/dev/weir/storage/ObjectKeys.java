@@ -8,22 +8,25 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * The grammar of object keys and their order, the same for every store: a key that a folder takes
- * is one that a bucket takes. Pure.
+ * The syntax and ordering of object keys. They are the same for every store, so a key that is valid
+ * in a directory is also valid in a bucket.
  */
 public final class ObjectKeys {
-  /** Longest key in UTF-8 bytes: the limit of S3. */
+  /** Maximum key length in UTF-8 bytes, which is S3's limit. */
   public static final int KEY_BYTES_MAX = 1024;
 
-  /** Longest level between two slashes in UTF-8 bytes: the limit of Linux and macOS file names. */
+  /**
+   * Maximum length of a path segment in UTF-8 bytes, which is the file name limit of Linux and
+   * macOS.
+   */
   public static final int LEVEL_BYTES_MAX = 255;
 
-  /** First level that stores keep for themselves. */
+  /** The first path segment that is reserved for a store's internal files. */
   public static final String RESERVED_LEVEL = ".weir-store";
 
   /**
-   * Order of keys by their UTF-8 bytes, as S3 lists them. Differs from {@link String#compareTo} for
-   * characters outside the basic plane.
+   * Orders keys by their UTF-8 bytes, as S3 lists them. Differs from {@link String#compareTo} for
+   * characters outside the Basic Multilingual Plane.
    */
   public static final Comparator<String> UTF8_ORDER =
       (a, b) -> Arrays.compareUnsigned(utf8(a), utf8(b));
@@ -31,9 +34,9 @@ public final class ObjectKeys {
   private ObjectKeys() {}
 
   /**
-   * The key itself.
+   * Validates and returns the key.
    *
-   * @throws IllegalArgumentException when it is not a key; the message says why
+   * @throws IllegalArgumentException if the key is invalid
    */
   public static String require(String key) {
     if (key.isEmpty()) {
@@ -51,12 +54,12 @@ public final class ObjectKeys {
       start = end + 1;
     }
     if (key.equals(RESERVED_LEVEL) || key.startsWith(RESERVED_LEVEL + "/")) {
-      throw invalid(key, "starts with " + RESERVED_LEVEL + ", which the store keeps for itself");
+      throw invalid(key, "starts with " + RESERVED_LEVEL + ", which is reserved for the store");
     }
     return key;
   }
 
-  /** Whether {@link #require} takes the key. */
+  /** Returns whether the key is valid. */
   public static boolean isKey(String key) {
     try {
       return require(key).equals(key);
@@ -65,7 +68,7 @@ public final class ObjectKeys {
     }
   }
 
-  /** Whether there can be a key that starts with {@code prefix}. */
+  /** Returns whether any valid key can start with {@code prefix}. */
   public static boolean canStart(String prefix) {
     String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     return folder.isEmpty() || isKey(folder.substring(0, folder.length() - 1));
@@ -74,12 +77,12 @@ public final class ObjectKeys {
   /**
    * Checks the arguments of a list call.
    *
-   * @throws IllegalArgumentException when a prefix or limit is out of bounds
+   * @throws IllegalArgumentException if the prefix or limit is invalid
    */
   public static void requirePage(String prefix, int limit) {
     requireEncodable(prefix);
     if (prefix.startsWith("/")) {
-      throw invalid(prefix, "as a prefix must not start with a slash");
+      throw invalid(prefix, "must not start with a slash when used as a prefix");
     }
     if (limit < 1 || limit > 1000) {
       throw new IllegalArgumentException("limit " + limit + " is not between 1 and 1000");
@@ -89,24 +92,25 @@ public final class ObjectKeys {
   /**
    * Checks the arguments of a range read.
    *
-   * @throws IllegalArgumentException when one is negative
+   * @throws IllegalArgumentException if either is negative
    */
   public static void requireRange(long offset, int length) {
     if (offset < 0 || length < 0) {
       throw new IllegalArgumentException(
-          "range of " + length + " bytes from " + offset + " is negative");
+          "range of " + length + " bytes from " + offset + " has a negative offset or length");
     }
   }
 
   private static void requireLevel(String key, String level) {
     if (level.isEmpty()) {
-      throw invalid(key, "has an empty level: no slash at the start or end, none doubled");
+      throw invalid(
+          key, "has an empty path segment: leading, trailing and repeated slashes are not allowed");
     }
     if (level.equals(".") || level.equals("..")) {
-      throw invalid(key, "has a level '" + level + "'");
+      throw invalid(key, "has the path segment '" + level + "'");
     }
     if (utf8(level).length > LEVEL_BYTES_MAX) {
-      throw invalid(key, "has a level of more than " + LEVEL_BYTES_MAX + " bytes");
+      throw invalid(key, "has a path segment of more than " + LEVEL_BYTES_MAX + " bytes");
     }
   }
 
@@ -119,7 +123,7 @@ public final class ObjectKeys {
     try {
       ByteBuffer unused = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(key));
     } catch (CharacterCodingException expected) {
-      throw invalid(key, "is not valid Unicode: half of a surrogate pair");
+      throw invalid(key, "is not valid Unicode: it has an unpaired surrogate");
     }
   }
 

@@ -10,40 +10,42 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where every byte that must last is kept: an S3 bucket, or a folder on a laptop. Keys are paths
- * under one root, separated by {@code /}, in the grammar of {@link ObjectKeys}; a key must not be
- * the folder of another ({@code a} and {@code a/b}). What was put is durable and readable by
- * everybody when the put returns. Thread-safe.
+ * The durable storage for all persistent data: an S3 bucket, or a local directory in standalone
+ * mode. Keys are {@code /}-separated paths under one root, with the syntax of {@link ObjectKeys}; a
+ * key must not be a parent of another key ({@code a} and {@code a/b}). An object is durable and
+ * visible to all readers when its put returns. Thread-safe.
  *
- * <p>Failures: {@link IllegalArgumentException} for what is not a key, {@link
- * java.nio.file.NoSuchFileException} for a key that is not there, {@link
- * PreconditionFailedException}, {@link DiskFullException}, {@link
- * java.nio.file.AccessDeniedException}, any other {@link IOException} after bounded retries. {@link
- * StorageFailures} maps them to error codes.
+ * <p>Failures: {@link IllegalArgumentException} for an invalid key, {@link
+ * java.nio.file.NoSuchFileException} for a missing key, {@link PreconditionFailedException}, {@link
+ * DiskFullException}, {@link java.nio.file.AccessDeniedException}, and any other {@link
+ * IOException} after bounded retries. {@link StorageFailures} maps them to error codes.
  */
 public interface ObjectStore extends AutoCloseable {
 
-  /** The object of that key, or empty. */
+  /** Returns the object's metadata, or empty if it does not exist. */
   Optional<ObjectInfo> head(String key) throws IOException;
 
-  /** {@code length} bytes from {@code offset}; fewer only at the end of the object, none behind. */
+  /**
+   * Reads {@code length} bytes from {@code offset}. Returns fewer only at the end of the object,
+   * and none past it.
+   */
   byte[] readRange(String key, long offset, int length) throws IOException;
 
   /**
-   * The object's bytes from {@code offset} on; none when it is at or behind the end. All of one
-   * version of the object. The caller closes the stream.
+   * Opens a stream over one version of the object, starting at {@code offset}. The stream is empty
+   * if the offset is at or past the end. The caller must close it.
    */
   InputStream open(String key, long offset) throws IOException;
 
-  /** Writes an object whole. */
+  /** Writes an object atomically. */
   ObjectInfo put(String key, byte[] content, PutCondition condition) throws IOException;
 
-  /** Writes the content of a local file, which may be large, as an object. */
+  /** Writes a local file, which may be large, as an object. */
   ObjectInfo putFile(String key, Path source, PutCondition condition) throws IOException;
 
   /**
-   * As {@link #putFile}, and {@code source} is gone afterwards. A folder renames where it can, so
-   * that a large file is not written twice. After a failure {@code source} is still there.
+   * Like {@link #putFile}, but also deletes {@code source}. A local store renames the file if
+   * possible, so that a large file is not written twice. On failure, {@code source} is retained.
    */
   default ObjectInfo moveFile(String key, Path source, PutCondition condition) throws IOException {
     ObjectInfo info = putFile(key, source, condition);
@@ -52,52 +54,50 @@ public interface ObjectStore extends AutoCloseable {
   }
 
   /**
-   * A stream whose content becomes the object when it is closed, and nothing before. See {@link
-   * Upload#abort}.
+   * Opens a stream whose content becomes the object when it is closed; nothing is visible before
+   * then. See {@link Upload#abort}.
    */
   Upload create(String key, PutCondition condition) throws IOException;
 
   /**
-   * Objects whose key starts with {@code prefix}, in the order of their keys in UTF-8.
+   * Lists the objects whose key starts with {@code prefix}, in UTF-8 key order.
    *
-   * @param startAfter only keys behind this one; empty: from the first
-   * @param limit at most so many, 1 to 1,000
+   * @param startAfter list only keys after this one; empty to start at the first
+   * @param limit the maximum number of objects, from 1 to 1,000
    */
   List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException;
 
-  /**
-   * Deletes the objects. A key that is not there is no error. Tries all of them before it fails.
-   */
+  /** Deletes the objects, ignoring missing keys. Attempts all keys before reporting a failure. */
   void delete(Collection<String> keys) throws IOException;
 
   /**
-   * URI of a key as Iceberg metadata names it: {@code s3://bucket/prefix/key} or {@code
-   * file:///folder/key}. Characters are not percent-encoded, as Iceberg's own stores do not.
+   * Returns the key's URI as used in Iceberg metadata: {@code s3://bucket/prefix/key} or {@code
+   * file:///folder/key}. As in Iceberg's own FileIOs, characters are not percent-encoded.
    */
   String locationOf(String key);
 
   /**
-   * The key of a location that {@link #locationOf} made.
+   * Returns the key of a location returned by {@link #locationOf}.
    *
-   * @throws IllegalArgumentException when it is outside this store
+   * @throws IllegalArgumentException if the location is outside this store
    */
   String keyOf(String location);
 
   /**
-   * The object's file where the store is a folder on this machine; empty otherwise. It must not be
-   * changed.
+   * Returns the object's file if the store is a local directory, otherwise empty. The file must not
+   * be modified.
    */
   Optional<Path> localPath(String key);
 
   @Override
   void close();
 
-  /** An object in the making. Not thread-safe. */
+  /** An object that is being written. Not thread-safe. */
   abstract class Upload extends OutputStream {
-    /** Forgets what was written: closing it then makes no object. */
+    /** Discards the written data, so that closing the stream creates no object. */
     public abstract void abort() throws IOException;
 
-    /** The object. Only after a successful {@link #close}. */
+    /** Returns the object's metadata. Valid only after a successful {@link #close}. */
     public abstract ObjectInfo info();
   }
 }

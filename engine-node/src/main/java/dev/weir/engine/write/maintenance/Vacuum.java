@@ -33,12 +33,15 @@ import org.apache.iceberg.exceptions.NotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs VACUUM: deletes the files that killed or failed writes left in the object store. It needs no
- * record of those writes, so any gateway can run it. In case of doubt a file is retained.
+ * Executes VACUUM: deletes the files that killed or failed writes left in the object store. It
+ * needs no record of those writes, so any gateway can run it. When in doubt, a file is retained.
  * Thread-safe.
  */
 public final class Vacuum {
-  /** Passes over the catalog before giving up on tables that keep being renamed or expired. */
+  /**
+   * Number of passes over the catalog before giving up on tables that keep being renamed or
+   * expiring snapshots.
+   */
   private static final int PASSES_MAX = 5;
 
   private final ObjectStore store;
@@ -71,7 +74,7 @@ public final class Vacuum {
   }
 
   /**
-   * @param folder key prefix of the table's location; null if it is outside the store
+   * @param folder the key prefix of the table's location; null if it is outside the store
    */
   private record Location(TableIdentifier table, String uuid, @Nullable String folder) {
     boolean overlaps(String other) {
@@ -80,10 +83,11 @@ public final class Vacuum {
   }
 
   /**
-   * Finds the orphans and, unless it is a dry run, deletes them.
+   * Finds the orphans and, unless this is a dry run, deletes them.
    *
-   * @throws WeirException PERMISSION_DENIED unless the caller is an administrator; if the
-   *     references of any table cannot be read, in which case nothing is deleted
+   * @throws WeirException PERMISSION_DENIED unless the caller is an administrator;
+   *     CORRUPT_DATA_FILE if any table's references cannot be read, in which case nothing is
+   *     deleted
    */
   public List<Finding> run(TableCommand.Vacuum command, QueryContext context) {
     Caller caller = context.caller();
@@ -181,8 +185,8 @@ public final class Vacuum {
   }
 
   /**
-   * Drops the files that any table references by now: a table may have files in the folder of
-   * another, and commits continued during the search.
+   * Removes from the findings any file that a table references by now: a table may have files in
+   * another table's folder, and commits continued during the search.
    */
   private List<Finding> confirm(List<Finding> findings, Caller caller) {
     OrphanCandidates candidates =
@@ -201,7 +205,9 @@ public final class Vacuum {
         .toList();
   }
 
-  /** Visits every table, including those that are renamed or expire snapshots meanwhile. */
+  /**
+   * Visits every table, including those that are concurrently renamed or have snapshots expired.
+   */
   private void forEachTable(Caller caller, BiConsumer<TableIdentifier, BaseTable> visitor) {
     Set<String> visited = new HashSet<>();
     for (int pass = 1; ; pass++) {
@@ -215,7 +221,7 @@ public final class Vacuum {
         try {
           BaseTable table = load(name, caller);
           if (!relation.getUuid().equals(table.operations().current().uuid())) {
-            throw new NoSuchTableException("it was replaced");
+            throw new NoSuchTableException("the table was replaced");
           }
           visitor.accept(name, table);
           visited.add(key);
