@@ -23,9 +23,9 @@ import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
- * Carries what the engine exports into a sink, under the schema that Weir publishes: SQL type names
- * in the metadata, dictionaries (ENUM) replaced by their values, instants in UTC. Buffers are
- * handed on, not copied, dictionaries excepted.
+ * Copies DuckDB's Arrow export into a sink under the schema that Weir publishes: SQL type names in
+ * the field metadata, dictionaries (ENUM) decoded to their values, and instants in UTC. Buffers are
+ * forwarded without copying, except for dictionaries.
  */
 public final class ArrowDrain {
   private final ArrowReader reader;
@@ -39,11 +39,11 @@ public final class ArrowDrain {
   }
 
   /**
-   * Reads {@code reader} to its end on this thread.
+   * Reads {@code reader} to the end on this thread.
    *
-   * @param typeNames SQL type of each column, as the engine names it
-   * @param allocator of the batches that the sink sees; buffers come from the reader's allocator
-   *     which must have the same root
+   * @param typeNames DuckDB's SQL type name for each column
+   * @param allocator allocates the batches that the sink sees; must share a root with the reader's
+   *     allocator, which owns the buffers
    */
   public static void drain(
       ArrowReader reader, List<String> typeNames, BufferAllocator allocator, BatchSink sink)
@@ -93,7 +93,7 @@ public final class ArrowDrain {
           unloaded.variadicCounts,
           true);
     } finally {
-      // The record batch has retained what it needs.
+      // The record batch has retained the buffers that it needs.
       unloaded.decoded.forEach(ValueVector::close);
     }
   }
@@ -111,7 +111,7 @@ public final class ArrowDrain {
     List<ArrowBuf> buffers = vector.getFieldBuffers();
     to.buffers.addAll(buffers);
     if (vector instanceof BaseVariableWidthViewVector) {
-      // Validity and views come first, the rest are data buffers.
+      // The first two buffers are validity and views; the rest are data buffers.
       to.variadicCounts.add((long) buffers.size() - 2);
     }
     for (FieldVector child : vector.getChildrenFromFields()) {

@@ -7,7 +7,10 @@ import org.apache.arrow.vector.types.TimeUnit;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 
-/** SQL names of Arrow fields that no engine has named: what the engine would read them as. */
+/**
+ * Derives the SQL type name of an Arrow field that has none in its metadata: the type that DuckDB
+ * would read the field as.
+ */
 final class ArrowTypeNames {
   private ArrowTypeNames() {}
 

@@ -5,21 +5,21 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
- * Where the batches of a result go, as they are made. Called by one thread, in order: {@code start}
- * once, {@code batch} any number of times, {@code end} once when all went well. A sink that blocks
- * holds the query back, which is how a slow client keeps memory flat.
+ * Receives the batches of a result as they are produced. Called by one thread, in order: {@code
+ * start} once, {@code batch} any number of times, and {@code end} once on success. A blocking sink
+ * applies backpressure to the query, so a slow client does not increase memory use.
  */
 public interface BatchSink {
 
-  /** The schema, before the first row is there. */
+  /** Receives the schema, before the first batch. */
   void start(Schema schema) throws IOException;
 
-  /** A batch, which the sink may read only until it returns. */
+  /** Receives a batch, which is only valid until this method returns. */
   void batch(VectorSchemaRoot batch) throws IOException;
 
   /**
-   * There are no more batches. What the run took may still be being counted, so that whoever waits
-   * for rows need not wait for that.
+   * Signals that there are no more batches. The query's statistics may not be final yet, so that a
+   * client waiting for rows does not also wait for them.
    */
   default void end() throws IOException {}
 }

@@ -24,7 +24,7 @@ import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The few rows of a command as one Arrow batch. Pure. */
+/** Converts the result of a command to a single Arrow batch. Stateless. */
 public final class CommandRows {
   private static final int INTEGER_BITS = 64;
 
@@ -33,7 +33,7 @@ public final class CommandRows {
   /**
    * Writes all of {@code result} to {@code sink}.
    *
-   * @param allocator of the batch, which is freed before this returns
+   * @param allocator allocates the batch, which is freed before this method returns
    */
   public static void write(CommandResult result, BufferAllocator allocator, BatchSink sink)
       throws IOException {
@@ -85,7 +85,8 @@ public final class CommandRows {
       case BitVector flags -> flags.setSafe(row, (Boolean) value ? 1 : 0);
       case VarCharVector texts ->
           texts.setSafe(row, value.toString().getBytes(StandardCharsets.UTF_8));
-      default -> throw new IllegalArgumentException("no column of type " + vector.getField());
+      default ->
+          throw new IllegalArgumentException("unsupported column type: " + vector.getField());
     }
   }
 }

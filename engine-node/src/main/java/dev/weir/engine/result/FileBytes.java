@@ -15,15 +15,15 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.ForeignAllocation;
 
 /**
- * A result in a file of the results folder. Batches are mapped, so that a page of a large result
- * costs what the page is, not what its batch is; nobody else may shorten the file.
+ * A result stored in a file of the results directory. Batches are memory-mapped, so reading a page
+ * costs only the page rather than its whole batch. The file must not be truncated while in use.
  */
 final class FileBytes implements StoredBytes {
   private final Path file;
   private final FileChannel channel;
   private final long size;
 
-  /** Takes over {@code channel}, which is open for reading. */
+  /** Takes ownership of {@code channel}, which must be open for reading. */
   FileBytes(Path file, FileChannel channel, long size) {
     this.file = file;
     this.channel = channel;
@@ -45,7 +45,7 @@ final class FileBytes implements StoredBytes {
     ByteBuffer bytes = ByteBuffer.allocate(length);
     while (bytes.hasRemaining()) {
       if (channel.read(bytes, from + bytes.position()) < 0) {
-        throw new IOException("result file ends early: " + file.getFileName());
+        throw new IOException("result file is truncated: " + file.getFileName());
       }
     }
     return bytes.flip();

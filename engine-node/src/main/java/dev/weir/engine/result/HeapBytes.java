@@ -6,11 +6,11 @@ import java.nio.channels.WritableByteChannel;
 import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.memory.BufferAllocator;
 
-/** A small result in memory. */
+/** A small result stored on the heap. */
 final class HeapBytes implements StoredBytes {
   private final byte[] bytes;
 
-  /** Keeps {@code bytes}, which must not change any more. */
+  /** Wraps {@code bytes} without copying; the array must not be modified afterwards. */
   HeapBytes(byte[] bytes) {
     this.bytes = bytes;
   }
@@ -48,6 +48,6 @@ final class HeapBytes implements StoredBytes {
 
   @Override
   public void delete() {
-    // The collector does it.
+    // The garbage collector frees the array.
   }
 }

@@ -5,9 +5,12 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.apache.arrow.vector.types.pojo.Field;
 
-/** Bytes, and the types of the engine that are exported as bytes. */
+/**
+ * Writes binary values as JSON, including the DuckDB types that are exported as binary (BIT and
+ * BIGNUM).
+ */
 final class JsonBinary {
-  /** Sign and length of a BIGNUM, before its digits. */
+  /** Size of the BIGNUM header, which holds the sign and length. */
   private static final int BIGNUM_HEADER_BYTES = 3;
 
   private JsonBinary() {}
@@ -20,7 +23,7 @@ final class JsonBinary {
     };
   }
 
-  /** The first byte says how many leading bits of the second are padding. */
+  /** Formats a BIT value. The first byte is the number of leading padding bits in the second. */
   private static String bits(byte[] value) {
     int padding = value[0];
     StringBuilder text = new StringBuilder();
@@ -31,7 +34,10 @@ final class JsonBinary {
     return text.toString();
   }
 
-  /** Big-endian magnitude behind a header whose first bit is the sign; negative ones inverted. */
+  /**
+   * Decodes a BIGNUM: a header whose first bit is the sign, followed by the big-endian magnitude,
+   * which is inverted for negative values.
+   */
   private static BigInteger bignum(byte[] value) {
     boolean negative = (value[0] & 0x80) == 0;
     byte[] magnitude = Arrays.copyOfRange(value, BIGNUM_HEADER_BYTES, value.length);

@@ -36,11 +36,14 @@ interface JsonColumn {
   /** Writes the value of {@code row}, or null. */
   void write(int row, JsonOutput out);
 
-  /** The writer of {@code vector}, by its Arrow type and the SQL name in its metadata. */
+  /**
+   * Returns the writer for {@code vector}, chosen by its Arrow type and the SQL type name in its
+   * metadata.
+   */
   static JsonColumn of(FieldVector vector) {
     return switch (vector) {
       case NullVector ignored -> (row, out) -> out.nil();
-      // A union has no validity of its own: its member says.
+      // A union has no validity buffer; nullness comes from the selected member.
       case UnionVector union -> JsonNested.union(union);
       case DenseUnionVector union -> JsonNested.union(union);
       default -> {

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.DecimalVector;
 
-/** Decimals, and the huge integers that travel as decimals. */
+/** Writes decimals as JSON, including HUGEINT values, which are exported as decimals. */
 final class JsonDecimal {
   private static final long BYTES = DecimalVector.TYPE_WIDTH;
 
@@ -33,7 +33,7 @@ final class JsonDecimal {
     };
   }
 
-  /** {@code unscaled} with its point, in quotes. */
+  /** Writes {@code unscaled} as a quoted decimal with the given scale. */
   private static void fixed(long unscaled, int scale, JsonOutput out) {
     out.raw('"');
     if (unscaled < 0) {
@@ -43,7 +43,7 @@ final class JsonDecimal {
     if (scale == 0) {
       out.digits(rest);
     } else if (scale > 18) {
-      // No power of ten of that size fits a long, so the whole value is behind the point.
+      // 10^scale does not fit in a long, so all digits of the value are fractional.
       out.raw('0');
       out.raw('.');
       out.padded(rest, scale);

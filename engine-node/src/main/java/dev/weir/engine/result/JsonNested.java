@@ -20,11 +20,11 @@ import org.apache.arrow.vector.complex.StructVector;
 import org.apache.arrow.vector.complex.UnionVector;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, structs, maps and unions. */
+/** Writes lists, structs, maps and unions as JSON. */
 final class JsonNested {
   private JsonNested() {}
 
-  /** The writer of a list or map; null when {@code vector} is neither. */
+  /** Returns the writer for a list or map vector, or null for any other vector. */
   static @Nullable JsonColumn listOf(FieldVector vector) {
     return switch (vector) {
       case MapVector map -> map(map);
@@ -125,7 +125,7 @@ final class JsonNested {
     };
   }
 
-  /** A JSON object has only text for keys: any other key becomes the text of its JSON. */
+  /** Returns a map key's JSON text, because JSON object keys must be strings. */
   private static String keyText(JsonColumn key, int row) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     JsonOutput out = new JsonOutput(bytes);

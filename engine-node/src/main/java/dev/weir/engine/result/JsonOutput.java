@@ -9,12 +9,18 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.apache.arrow.memory.ArrowBuf;
 
-/** JSON text as bytes, in a buffer that grows to a few rows and is handed on. Not thread-safe. */
+/**
+ * Writes JSON as bytes into a growable buffer that is periodically flushed to a stream. Not
+ * thread-safe.
+ */
 final class JsonOutput {
-  /** JavaScript numbers are exact up to here; whole numbers beyond it are written as strings. */
+  /**
+   * The largest integer magnitude that JavaScript represents exactly. Larger integers are written
+   * as strings.
+   */
   static final long EXACT_MAX = 1L << 53;
 
-  /** Where JavaScript begins to write exponents, too. */
+  /** The range outside which JavaScript also uses exponent notation. */
   private static final double PLAIN_MIN = 1e-6;
 
   private static final double PLAIN_MAX = 1e21;
@@ -31,7 +37,7 @@ final class JsonOutput {
     this.out = out;
   }
 
-  /** Hands on what is there when it is worth a write. */
+  /** Ends a row, and flushes if enough output is buffered. */
   void rowEnd() throws IOException {
     if (size >= HANDED_ON_BYTES) {
       flush();
@@ -62,8 +68,8 @@ final class JsonOutput {
     ascii(value ? "true" : "false");
   }
 
-  /** ASCII text as it is, without quotes. */
-  @SuppressWarnings("deprecation") // The one way to copy Latin-1 without a detour by an encoder.
+  /** Writes ASCII text verbatim, without quotes. */
+  @SuppressWarnings("deprecation") // The only way to copy Latin-1 bytes without an encoder.
   void ascii(String text) {
     int length = text.length();
     room(length);
@@ -71,14 +77,14 @@ final class JsonOutput {
     size += length;
   }
 
-  /** ASCII text that needs no escape, in quotes. */
+  /** Writes quoted ASCII text that needs no escaping. */
   void quotedAscii(String text) {
     raw('"');
     ascii(text);
     raw('"');
   }
 
-  /** Any text, in quotes and escaped. */
+  /** Writes a quoted and escaped string. */
   void text(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     room(utf8.length + 2);
@@ -90,7 +96,7 @@ final class JsonOutput {
     raw('"');
   }
 
-  /** UTF-8 text out of a vector, in quotes and escaped. */
+  /** Writes a quoted and escaped UTF-8 string from an Arrow buffer. */
   void text(ArrowBuf from, long at, int length) {
     room(length + 2);
     bytes[size++] = '"';
@@ -107,7 +113,7 @@ final class JsonOutput {
     raw('"');
   }
 
-  /** A whole number, as a string when JavaScript would round it. */
+  /** Writes an integer, as a string if JavaScript would round it. */
   void whole(long value) {
     boolean exact = value <= EXACT_MAX && value >= -EXACT_MAX;
     if (exact) {
@@ -143,7 +149,10 @@ final class JsonOutput {
     }
   }
 
-  /** The same digits as people read them, {@code 12345678.9}, unless there were many zeros. */
+  /**
+   * Converts exponent notation to plain notation such as {@code 12345678.9}, unless the value is
+   * very large or very small.
+   */
   private static String plain(String shortest, double size) {
     if (shortest.indexOf('E') < 0 || size < PLAIN_MIN || size >= PLAIN_MAX) {
       return shortest;
@@ -152,7 +161,7 @@ final class JsonOutput {
     return digits.indexOf('.') < 0 ? digits + ".0" : digits;
   }
 
-  /** Decimal digits of {@code value}. */
+  /** Writes the decimal digits of {@code value}. */
   void digits(long value) {
     if (value == Long.MIN_VALUE) {
       ascii("-9223372036854775808");
@@ -173,7 +182,7 @@ final class JsonOutput {
     size = end;
   }
 
-  /** Exactly {@code count} digits of a value that is not negative. */
+  /** Writes a non-negative value zero-padded to exactly {@code count} digits. */
   void padded(long value, int count) {
     room(count);
     long rest = value;
@@ -191,7 +200,7 @@ final class JsonOutput {
     return count;
   }
 
-  /** Rewrites what stands from {@code start} on only when something in it needs an escape. */
+  /** Escapes the buffer in place from {@code start}. Does nothing if no byte needs escaping. */
   private void escapeFrom(int start) {
     int extra = 0;
     for (int i = start; i < size; i++) {

@@ -6,16 +6,16 @@ import java.util.List;
 import org.apache.arrow.vector.VectorSchemaRoot;
 
 /**
- * Rows of Arrow batches as one JSON array of arrays, straight from the vectors to bytes. The rules
- * for each type are those of {@link dev.weir.contracts.query.QueryHandle#writeJsonRows}; huge
- * integers (HUGEINT, UHUGEINT, BIGNUM) follow the rule of integers, bit strings and UUIDs are text,
- * intervals ISO 8601 durations. Not thread-safe.
+ * Writes the rows of Arrow batches as one JSON array of arrays, directly from the vectors. Types
+ * are encoded as specified by {@link dev.weir.contracts.query.QueryHandle#writeJsonRows}. HUGEINT,
+ * UHUGEINT and BIGNUM follow the rule for integers, bit strings and UUIDs are strings, and
+ * intervals are ISO 8601 durations. Not thread-safe.
  */
 public final class JsonRows {
   private final JsonOutput out;
   private boolean first = true;
 
-  /** Begins the array. */
+  /** Starts the array. */
   public JsonRows(OutputStream out) {
     this.out = new JsonOutput(out);
     this.out.raw('[');

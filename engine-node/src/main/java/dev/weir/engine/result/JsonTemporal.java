@@ -16,8 +16,8 @@ import org.apache.arrow.vector.types.TimeUnit;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 
 /**
- * Dates, times, timestamps and intervals as ISO 8601; years outside 0 to 9999 carry a sign. The
- * engine's infinite dates are the same strings as infinite numbers.
+ * Writes dates, times, timestamps and intervals as ISO 8601 strings. Years outside 0 to 9999 have a
+ * sign. DuckDB's infinite dates are written as "Infinity" and "-Infinity", like infinite numbers.
  */
 final class JsonTemporal {
   private static final long MILLIS_PER_DAY = 86_400_000L;
@@ -103,7 +103,10 @@ final class JsonTemporal {
     return above || below;
   }
 
-  /** Civil date of a day number, after Howard Hinnant's {@code civil_from_days}. */
+  /**
+   * Writes the calendar date of an epoch day, using Howard Hinnant's {@code civil_from_days}
+   * algorithm.
+   */
   private static void date(long epochDay, JsonOutput out, boolean quotes) {
     long days = epochDay + 719_468;
     long era = Math.floorDiv(days, 146_097L);
@@ -147,7 +150,7 @@ final class JsonTemporal {
     out.raw('"');
   }
 
-  /** {@code 24:00:00} is a time of its own to the engine. */
+  /** Writes a time of day without wrapping, because {@code 24:00:00} is a valid time in DuckDB. */
   private static void clock(long secondOfDay, long nanos, JsonOutput out) {
     out.padded(secondOfDay / 3_600, 2);
     out.raw(':');
@@ -171,7 +174,7 @@ final class JsonTemporal {
     out.padded(rest, digits);
   }
 
-  /** An ISO 8601 duration; each part carries its own sign. */
+  /** Writes an ISO 8601 duration in which each component has its own sign. */
   private static void interval(int months, int days, long nanos, JsonOutput out) {
     out.raw('"');
     out.raw('P');

@@ -3,17 +3,19 @@ package dev.weir.engine.result;
 import java.util.List;
 
 /**
- * Where one batch of a result is.
+ * The location of one batch within a stored result.
  *
- * @param firstRow of the result
- * @param rows of the batch
- * @param offset of its message in the stream
- * @param metadataBytes of its message, prefix included
- * @param bodyBytes after the metadata
+ * @param firstRow index of the batch's first row in the result
+ * @param rows number of rows in the batch
+ * @param offset start of the batch's IPC message in the stream
+ * @param metadataBytes size of the message's metadata, including its prefix
+ * @param bodyBytes size of the message body, which follows the metadata
  */
 record ResultBlock(long firstRow, int rows, long offset, int metadataBytes, long bodyBytes) {
 
-  /** Index of the block that holds {@code row}; the number of blocks when none does. */
+  /**
+   * Returns the index of the block that contains {@code row}, or the number of blocks if none does.
+   */
   static int indexOf(List<ResultBlock> blocks, long row) {
     int low = 0;
     int high = blocks.size();

@@ -7,7 +7,10 @@ import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.query.Caller;
 import java.util.Collection;
 
-/** For a node that is told with each query what its names mean, and must not find out itself. */
+/**
+ * A source that rejects all lookups. Used on compute nodes, which receive resolved relations with
+ * each query and must not resolve names themselves.
+ */
 public enum NoRelations implements RelationSource {
   INSTANCE;
 
@@ -23,6 +26,7 @@ public enum NoRelations implements RelationSource {
 
   private static WeirException refused() {
     return new WeirException(
-        ErrorCode.INTERNAL, "a compute node was asked to resolve names by itself");
+        ErrorCode.INTERNAL,
+        "a compute node attempted to resolve table names, which only a gateway may do");
   }
 }

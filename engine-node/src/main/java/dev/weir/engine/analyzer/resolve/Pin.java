@@ -15,16 +15,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which state of a table is read. At most one of the two is set; none: the state of now.
+ * Selects the snapshot of a table to read. At most one component is set; if neither is, the current
+ * snapshot is read.
  *
- * @param snapshotId that snapshot
- * @param epochMillis the last snapshot that was current at or before that time
+ * @param snapshotId selects this snapshot
+ * @param epochMillis selects the snapshot that was current at this time
  */
 public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
-  /** The table as it is now. */
+  /** Selects the current snapshot. */
   public static final Pin NOW = new Pin(null, null);
 
-  /** What a statement says of one table; {@code general} when it says nothing. */
+  /** Returns the pin of a table reference's AT clause, or {@code general} if it has none. */
   public static Pin of(TableReference reference, Pin general) {
     JsonNode expression = reference.atExpression();
     if (reference.atUnit() == null || expression == null) {
@@ -35,13 +36,13 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
       try {
         return new Pin(Long.parseLong(text), null);
       } catch (NumberFormatException e) {
-        throw bad("'" + text + "' is no snapshot id", e);
+        throw bad("'" + text + "' is not a valid snapshot id", e);
       }
     }
     return new Pin(null, millis(text));
   }
 
-  /** The state at that time, or of now when it is null. */
+  /** Returns the pin for a point in time, or {@link #NOW} if the time is null. */
   public static Pin at(@Nullable Instant time) {
     return time == null ? NOW : new Pin(null, time.toEpochMilli());
   }
@@ -51,12 +52,16 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
     JsonNode text = value.path("literal").path("text");
     if (text.isMissingNode()) {
       throw bad(
-          "AT takes a literal: AT (VERSION => 123) or AT (TIMESTAMP => '2026-01-31 12:00')", null);
+          "AT requires a literal: AT (VERSION => 123) or AT (TIMESTAMP => '2026-01-31 " + "12:00')",
+          null);
     }
     return SyntaxTree.text(value.path("literal"), "text");
   }
 
-  /** ISO 8601 with a blank or T; UTC when there is no offset. */
+  /**
+   * Parses an ISO 8601 date or timestamp, with a space or T as the separator. Assumes UTC if there
+   * is no offset.
+   */
   private static long millis(String text) {
     String iso = text.trim().replace(' ', 'T');
     try {
@@ -70,7 +75,7 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
               .toEpochMilli()
           : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC).toEpochMilli();
     } catch (DateTimeException e) {
-      throw bad("'" + text + "' is no timestamp", e);
+      throw bad("'" + text + "' is not a valid timestamp", e);
     }
   }
 

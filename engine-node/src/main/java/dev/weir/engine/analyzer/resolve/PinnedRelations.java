@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one query's names were found to mean, for somebody who runs it later or elsewhere: whatever
- * was committed since, it reads what was pinned. Immutable.
+ * The resolved relations of one query, for executing it later or on another node. The query reads
+ * the pinned state regardless of later commits. Immutable.
  */
 public final class PinnedRelations implements RelationSource {
   private final Map<RelationName, Relation> relations = new LinkedHashMap<>();
@@ -25,9 +25,10 @@ public final class PinnedRelations implements RelationSource {
   private final @Nullable String schemaRows;
 
   /**
-   * Answers with {@code relations}, and knows nothing else.
+   * Creates a source that knows only {@code relations}.
    *
-   * @param schemaRows what {@code information_schema} shows; null for a query that does not ask it
+   * @param schemaRows the contents of {@code information_schema}; null if the query does not read
+   *     it
    */
   public PinnedRelations(List<Relation> relations, @Nullable String schemaRows) {
     this.schemaRows = schemaRows;
@@ -36,7 +37,7 @@ public final class PinnedRelations implements RelationSource {
     }
   }
 
-  /** What is to be known of {@code resolution} to come to it again. */
+  /** Returns the relation messages from which {@code resolution} can be reproduced. */
   public static List<Relation> of(Resolution resolution) {
     Map<RelationName, Relation> pinned = new LinkedHashMap<>();
     for (ResolvedRelation relation : resolution.relations().values()) {

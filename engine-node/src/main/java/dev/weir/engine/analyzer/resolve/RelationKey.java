@@ -1,10 +1,10 @@
 package dev.weir.engine.analyzer.resolve;
 
 /**
- * A relation in one statement: equal for references that read the same rows. See {@link
- * Resolution#key}.
+ * Identifies a relation within one statement. References that read the same rows have equal keys;
+ * see {@link Resolution#key}.
  *
- * @param name as the catalog spells it
- * @param pin which state of it
+ * @param name spelled as in the catalog
+ * @param pin selects the snapshot
  */
 public record RelationKey(RelationName name, Pin pin) {}

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Full name of a table or view.
+ * The qualified name of a table or view.
  *
- * @param namespace levels joined by dots
- * @param name of the relation in it
+ * @param namespace namespace levels joined by dots
+ * @param name the relation's name within the namespace
  */
 public record RelationName(String namespace, String name) {
-  /** The one catalog, as the outermost part of a name. */
+  /** Name of the only catalog, which may be the first part of a qualified name. */
   public static final String CATALOG = "weir";
 
   /**
-   * The name that {@code path} means.
+   * Builds a name from its parts.
    *
-   * @param path as a statement writes it, outermost first, with or without the catalog
-   * @param defaultNamespace for a path of one part
+   * @param path the parts as written in a statement, outermost first, with or without the catalog
+   * @param defaultNamespace the namespace of a single-part path
    */
   public static RelationName of(List<String> path, String defaultNamespace) {
     int size = path.size();
@@ -33,19 +33,24 @@ public record RelationName(String namespace, String name) {
     return new RelationName(String.join(".", path.subList(first, size - 1)), path.getLast());
   }
 
-  /** {@code namespace.table}, or {@code table} in the default namespace, as settings write it. */
+  /**
+   * Parses {@code namespace.table}, or {@code table} in the default namespace, as written in
+   * settings.
+   */
   public static RelationName parse(String text, String defaultNamespace) {
     int dot = text.lastIndexOf('.');
     if (dot == 0 || dot == text.length() - 1) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "'" + text + "' is no table name", "Write namespace.table.");
+          ErrorCode.BAD_REQUEST,
+          "'" + text + "' is not a valid table name",
+          "Use the form namespace.table.");
     }
     return dot < 0
         ? new RelationName(defaultNamespace, text)
         : new RelationName(text.substring(0, dot), text.substring(dot + 1));
   }
 
-  /** The name in a message. */
+  /** Converts a protobuf table name. */
   public static RelationName of(TableName name) {
     return new RelationName(String.join(".", name.getNamespaceList()), name.getName());
   }
@@ -57,7 +62,7 @@ public record RelationName(String namespace, String name) {
         .build();
   }
 
-  /** Equal for names that the SQL engine takes for the same. */
+  /** Returns the lowercase name, which is equal for names that DuckDB treats as the same. */
   public RelationName folded() {
     return new RelationName(namespace.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
   }

@@ -27,9 +27,9 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.view.ViewMetadata;
 
 /**
- * Resolves the names of a statement, and of the views behind it, to relations that are pinned and
- * authorised. A view is read with the rights of the caller, so a view shows nobody what its tables
- * would not. Thread-safe.
+ * Resolves the names in a statement, and recursively in its views, to pinned and authorized
+ * relations. Views are read with the caller's privileges, so a view never exposes data that the
+ * caller could not read from its tables. Thread-safe.
  */
 public final class RelationResolver {
   private static final int CACHED_NAMES_MAX = 10_000;
@@ -41,12 +41,17 @@ public final class RelationResolver {
   private final Cache<String, ViewDefinition> views =
       Caffeine.newBuilder().maximumSize(CACHED_NAMES_MAX).build();
 
-  /** What a statement read the last time, so that the next time takes one call. */
+  /**
+   * The names that each statement needed last time, including those in views, so that the next
+   * resolution takes a single call.
+   */
   private final Cache<String, Set<RelationName>> closures =
       Caffeine.newBuilder().maximumSize(CACHED_NAMES_MAX).build();
 
   /**
-   * @param meta asked when a call names nobody else
+   * Creates the resolver.
+   *
+   * @param meta the default source of relations
    */
   public RelationResolver(
       RelationSource meta,
@@ -60,7 +65,8 @@ public final class RelationResolver {
   }
 
   /**
-   * As {@link #resolve(RelationSource, Caller, ParsedStatement, String, Pin)}, by what meta knows.
+   * Like {@link #resolve(RelationSource, Caller, ParsedStatement, String, Pin)}, using the default
+   * source.
    */
   public Resolution resolve(
       Caller caller, ParsedStatement statement, String defaultNamespace, Pin general) {
@@ -68,12 +74,12 @@ public final class RelationResolver {
   }
 
   /**
-   * What the names of a statement mean.
+   * Resolves the names of a statement.
    *
-   * @param source who knows it
-   * @param general the pin of every table that the statement does not pin itself
-   * @throws WeirException TABLE_NOT_FOUND, PERMISSION_DENIED, CYCLIC_VIEW, VALUE_ERROR for a time
-   *     without a snapshot
+   * @param source looks up the relations
+   * @param general the pin of every table that has no AT clause
+   * @throws WeirException TABLE_NOT_FOUND, PERMISSION_DENIED, CYCLIC_VIEW, or VALUE_ERROR for a
+   *     time at which a table had no snapshot
    */
   public Resolution resolve(
       RelationSource source,
@@ -109,16 +115,17 @@ public final class RelationResolver {
         ViewCycles.check(resolution, limits.viewDepthMax());
         return resolution;
       }
-      // Ask for all of it again, not only for what is new: the answer is of one point in the log.
+      // Request all names again, not only the new names, so that the response is a consistent view
+      // of the catalog.
       names.addAll(unfolding.missing);
     }
     throw new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED,
         "views are nested too deeply",
-        "Views in views can be " + limits.viewDepthMax() + " deep.");
+        "Nest views at most " + limits.viewDepthMax() + " levels deep.");
   }
 
-  /** One pass over a statement and the views that it leads to, with the answers that are there. */
+  /** One pass that expands a statement's views using the relations fetched so far. */
   private final class Unfolding {
     private final Caller caller;
     private final Map<RelationName, Relation> answers;
@@ -164,8 +171,8 @@ public final class RelationResolver {
         if (reference.atUnit() != null) {
           throw new WeirException(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
-              written + " tells what there is now, not what there was",
-              "Leave AT out.");
+              written + " shows only the current catalog and does not support time travel",
+              "Remove the AT clause.");
         }
         RelationName name = written.folded();
         names.put(written, name);
@@ -191,7 +198,7 @@ public final class RelationResolver {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
             "the statement reads more than " + limits.tablesMax() + " tables and views",
-            "Split it.");
+            "Split the statement into smaller statements.");
       }
       if (relation.getKind() == RelationKind.TABLE) {
         relations.put(key, table(name, relation, pin));
@@ -214,13 +221,14 @@ public final class RelationResolver {
       if (unknown && !scope.users()) {
         throw new WeirException(
             ErrorCode.TABLE_NOT_FOUND,
-            "a view reads " + written + ", and there is no such table or view for you",
-            "A view is read with your rights: ask an administrator for SELECT on what it reads.");
+            "a view reads " + written + ", which does not exist or is not visible to you",
+            "Views are read with your privileges. Ask an administrator for SELECT on "
+                + "the tables and views that the view reads.");
       }
       if (unknown) {
         throw new WeirException(
             ErrorCode.TABLE_NOT_FOUND,
-            "there is no table or view " + written,
+            "table or view " + written + " does not exist",
             spellings.hint(written),
             reference.start() >= 0
                 ? scope.statement().position(reference.start(), reference.length())
@@ -230,8 +238,10 @@ public final class RelationResolver {
       if (!relation.getPolicy().getPrivilegesList().contains(Privilege.SELECT)) {
         throw new WeirException(
             ErrorCode.PERMISSION_DENIED,
-            caller.principal() + " may not SELECT " + RelationName.of(relation.getName()),
-            "Ask an administrator: GRANT SELECT ON "
+            caller.principal()
+                + " does not have the SELECT privilege on "
+                + RelationName.of(relation.getName()),
+            "Ask an administrator to run GRANT SELECT ON "
                 + RelationName.of(relation.getName())
                 + " TO ROLE ….");
       }
@@ -252,14 +262,18 @@ public final class RelationResolver {
         .containsKey(ResolvedOutsideTable.CONNECTION);
   }
 
-  /** It is always read as it is, also by a dashboard that shows all its tables at one time. */
+  /**
+   * Resolves an external table. It is always read in its current state, even if the request pins
+   * all tables to one time, as dashboards do.
+   */
   private ResolvedOutsideTable outside(
       RelationName name, Relation relation, TableReference reference, Pin pin) {
     if (reference.atUnit() != null) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          name + " is in a database outside and has no snapshots",
-          "Leave AT out, or keep its rows with CREATE TABLE … AS SELECT.");
+          name + " is in an external database and has no snapshots",
+          "Remove the AT clause, or copy the rows into a table with CREATE TABLE … AS "
+              + "SELECT.");
     }
     ViewMetadata view = metadata.view(relation.getMetadataLocation());
     DistinctColumns.require(name.toString(), view.schema());
@@ -280,7 +294,7 @@ public final class RelationResolver {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "view " + name + " has no snapshots of its own",
-          "Use AT (TIMESTAMP => …), which pins the tables behind it.");
+          "Use AT (TIMESTAMP => …), which applies to the view's underlying tables.");
     }
     String location = relation.getMetadataLocation();
     ViewDefinition definition =

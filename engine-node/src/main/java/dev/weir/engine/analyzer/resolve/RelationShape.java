@@ -15,16 +15,18 @@ import org.apache.iceberg.view.ViewMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a table or view looks like from outside, without its rows.
+ * The columns and definition of a table or view, as shown in {@code information_schema}.
  *
- * @param comment of the whole
- * @param query of a view; null for a table
+ * @param comment the relation's comment
+ * @param query the view's query; null for a table
  */
 record RelationShape(List<Column> columns, @Nullable String comment, @Nullable String query) {
 
   /**
-   * @param type in SQL
-   * @param key whether it is part of the primary key
+   * A column of the relation.
+   *
+   * @param type the SQL type name
+   * @param key whether the column is part of the primary key
    */
   record Column(
       String name, String type, boolean required, boolean key, @Nullable String comment) {}
@@ -56,7 +58,10 @@ record RelationShape(List<Column> columns, @Nullable String comment, @Nullable S
         field.doc());
   }
 
-  /** Also of what the SQL engine cannot read: the column is there all the same. */
+  /**
+   * Returns a type's SQL name. Falls back to the Iceberg name for a type that DuckDB cannot read,
+   * so that the column is still listed.
+   */
   private static String type(Type type) {
     try {
       return SqlTypeNames.of(type);

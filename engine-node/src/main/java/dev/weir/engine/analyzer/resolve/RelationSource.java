@@ -6,16 +6,19 @@ import dev.weir.contracts.query.Caller;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Who knows what names mean. Thread-safe. */
+/** Looks up tables and views by name. Thread-safe. */
 public interface RelationSource {
 
-  /** What {@code names} mean for {@code caller}, in their order, all at one point in time. */
+  /**
+   * Resolves {@code names} for {@code caller}, in order, against one consistent state of the
+   * catalog.
+   */
   ResolveResponse resolve(Caller caller, Collection<RelationName> names);
 
-  /** Everything that {@code caller} may know of. */
+  /** Lists all namespaces and relations visible to {@code caller}. */
   ListRelationsResponse listRelations(Caller caller);
 
-  /** What {@code information_schema} shows, when that was found out before; null: nobody did. */
+  /** Returns precomputed contents of {@code information_schema}, or null if there are none. */
   default @Nullable String schemaRows() {
     return null;
   }

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a statement reads, views unfolded, all at one point in the catalog's log.
- * Immutable.
+ * All relations that a statement reads, with views expanded, from one consistent state of the
+ * catalog. Immutable.
  *
- * @param relations by what the statement, or a view behind it, calls them
- * @param general the pin of tables that the statement does not pin itself
- * @param spellings the catalog's name for each name as a reference writes it
- * @param sources the relations as the catalog identifies them, for {@link #access}
+ * @param relations the relations referenced by the statement or its views
+ * @param general the pin of tables that have no AT clause
+ * @param spellings maps each name as written to its spelling in the catalog
+ * @param sources the relations' catalog identities, for {@link #access}
  */
 public record Resolution(
     Map<RelationKey, ResolvedRelation> relations,
@@ -29,30 +29,36 @@ public record Resolution(
     Map<RelationName, RelationName> spellings,
     List<OutputAccess.Source> sources) {
 
-  /** For references that are all spelled as in the catalog. */
+  /** Creates a resolution whose references are all spelled as in the catalog. */
   public Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
     this(relations, general, Map.of(), List.of());
   }
 
-  /** The permissions behind the rows and errors of the statement. */
+  /** Returns the permissions that govern access to the statement's rows and errors. */
   public OutputAccess access(Caller caller) {
     return new OutputAccess(
         sources, schemaRows() == null ? null : OutputAccess.personal(caller).producer());
   }
 
-  /** Whether a row filter applies, which must also hide the row counts of the tables. */
+  /**
+   * Returns whether any row filter applies, in which case the tables' row counts must be hidden
+   * too.
+   */
   public boolean hasRowFilter() {
     return relations.values().stream()
         .anyMatch(relation -> relation.policy().getRowFiltersCount() > 0);
   }
 
-  /** The key of a reference in a query with that default namespace and pin. */
+  /** Returns the key of a table reference, given its query's default namespace and pin. */
   public RelationKey key(TableReference reference, String defaultNamespace, Pin pin) {
     RelationName written = RelationName.of(reference.path(), defaultNamespace);
     return new RelationKey(spellings.getOrDefault(written, written), Pin.of(reference, pin));
   }
 
-  /** The relations whose names equal {@code name} except for case, itself included, sorted. */
+  /**
+   * Returns the relations whose names equal {@code name} ignoring case, including {@code name}
+   * itself, sorted.
+   */
   public List<RelationName> caseVariants(RelationName name) {
     RelationName folded = name.folded();
     return relations.keySet().stream()
@@ -63,12 +69,15 @@ public record Resolution(
         .toList();
   }
 
-  /** What a reference of a query reads. Never null: resolving would have failed. */
+  /**
+   * Returns the relation that a table reference reads. Never null, because resolution would have
+   * failed.
+   */
   public ResolvedRelation find(TableReference reference, String defaultNamespace, Pin pin) {
     return relations.get(key(reference, defaultNamespace, pin));
   }
 
-  /** The tables, in the order of their names, and of their pins where one is there twice. */
+  /** Returns the Iceberg tables, ordered by name and then by pin. */
   public List<ResolvedTable> tables() {
     return relations.values().stream()
         .flatMap(r -> r instanceof ResolvedTable table ? Stream.of(table) : Stream.empty())
@@ -78,14 +87,17 @@ public record Resolution(
         .toList();
   }
 
-  /** The views, in no order. */
+  /** Returns the views, in no particular order. */
   public List<ResolvedView> views() {
     return relations.values().stream()
         .flatMap(r -> r instanceof ResolvedView view ? Stream.of(view) : Stream.empty())
         .toList();
   }
 
-  /** What {@code information_schema} shows to the statement; null when it does not ask it. */
+  /**
+   * Returns the contents of {@code information_schema} for the statement, or null if the statement
+   * does not read it.
+   */
   public @Nullable String schemaRows() {
     return relations.values().stream()
         .flatMap(
@@ -94,20 +106,25 @@ public record Resolution(
         .orElse(null);
   }
 
-  /** Whether it reads databases outside, which change without a word. */
+  /**
+   * Returns whether the statement reads an external table, whose data can change without notice.
+   */
   public boolean readsOutside() {
     return relations.values().stream().anyMatch(ResolvedOutsideTable.class::isInstance);
   }
 
-  /** Whether everything behind the statement always gives the same answer. */
+  /**
+   * Returns whether all of the statement's relations are deterministic, which excludes external
+   * tables and non-deterministic views.
+   */
   public boolean repeatable() {
     return !readsOutside()
         && views().stream().allMatch(view -> view.definition().statement().repeatable());
   }
 
   /**
-   * The tables that the query reads, for its statistics. Tables of connected databases come last.
-   * Only users who may read all of these tables may see the result.
+   * Returns the tables that the query reads, for its statistics, with external tables last. Only
+   * users who may read all of these tables may see the result.
    */
   public List<PinnedTable> pinned() {
     Stream<PinnedTable> own =

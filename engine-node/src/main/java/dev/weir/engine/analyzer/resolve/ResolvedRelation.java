@@ -12,28 +12,30 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** A relation as one statement reads it. Immutable. */
+/** A table or view as resolved for one statement. Immutable. */
 public sealed interface ResolvedRelation {
 
-  /** As the catalog spells it. */
+  /** Returns the name as spelled in the catalog. */
   RelationName name();
 
-  /** What the caller may see of it. */
+  /** Returns the caller's privileges, row filters and column masks on the relation. */
   Policy policy();
 
-  /** Which state of it, or of what is behind it, is read. */
+  /**
+   * Returns the pin that selects the snapshot of the relation, or of a view's underlying tables.
+   */
   Pin pin();
 
-  /** Changes whenever an answer that reads the relation may change. */
+  /** Returns a version that changes whenever a result that reads the relation may change. */
   String version();
 
-  /** Names of its columns, in their order. */
+  /** Returns the column names, in order. */
   List<String> columns();
 
-  /** A relation with rows of its own, whose columns have types. */
+  /** A relation that has its own rows and typed columns: an Iceberg table or an external table. */
   sealed interface ResolvedSource extends ResolvedRelation {
 
-    /** Its columns. */
+    /** Returns the relation's schema. */
     Schema schema();
 
     @Override
@@ -43,11 +45,11 @@ public sealed interface ResolvedRelation {
   }
 
   /**
-   * A table at one snapshot.
+   * An Iceberg table at one snapshot.
    *
-   * @param metadata as of now, whatever the pin
-   * @param schema of that snapshot
-   * @param snapshot null for a table that never had one
+   * @param metadata the current metadata, regardless of the pin
+   * @param schema the snapshot's schema
+   * @param snapshot null if the table has never had a snapshot
    */
   record ResolvedTable(
       RelationName name,
@@ -68,13 +70,13 @@ public sealed interface ResolvedRelation {
   }
 
   /**
-   * A table of a database outside, as it is when it is read: it has no snapshots. In the catalog it
-   * is a view with the property {@link #CONNECTION}, in a namespace below that of its connection.
-   * Its name alone says which table it is, so whoever may write to the catalog cannot make it lead
-   * to another one.
+   * A table of an external database. It has no snapshots and is read in its current state. The
+   * catalog stores it as a view with the property {@link #CONNECTION}, in a namespace below its
+   * connection's. Only the name identifies the remote table, so a user with write access to the
+   * catalog cannot redirect it to another table.
    *
-   * @param properties of the view
-   * @param metadataLocation of the view
+   * @param properties the catalog view's properties
+   * @param metadataLocation the catalog view's metadata location
    */
   record ResolvedOutsideTable(
       RelationName name,
@@ -84,10 +86,10 @@ public sealed interface ResolvedRelation {
       Map<String, String> properties,
       String metadataLocation)
       implements ResolvedSource {
-    /** The property of a view that says it is such a table. */
+    /** The view property that marks an external table. */
     public static final String CONNECTION = "weir.connection";
 
-    /** The property with the types of its columns there, one a line. */
+    /** The view property that lists the columns' types in the external database, one per line. */
     public static final String TYPES = "weir.connection.types";
 
     /** Prefix of the properties that map a renamed column to its name in the database. */
@@ -98,26 +100,27 @@ public sealed interface ResolvedRelation {
       return metadataLocation;
     }
 
-    /** The types of its columns as the database names them, as far as they are known. */
+    /** Returns the columns' type names in the external database, if known. */
     public List<String> outsideTypes() {
       return properties.getOrDefault(TYPES, "").lines().toList();
     }
 
-    /** The name of a column in the database. */
+    /** Returns a column's name in the external database. */
     public String outsideName(NestedField column) {
       String original = properties.get(COLUMN + column.name());
-      // Anyone who may write to the catalog can set the property: it must not reach other columns.
+      // Any user with write access to the catalog can set the property, so it must not be able to
+      // redirect to another column.
       boolean renamed =
           original != null && column.name().matches(Pattern.quote(original) + "_+\\d+");
       return renamed ? original : column.name();
     }
 
-    /** Name of the connection. */
+    /** Returns the name of the connection. */
     public String connection() {
       return name.namespace().substring(0, dot());
     }
 
-    /** The schema that the table is in there. */
+    /** Returns the table's schema name in the external database. */
     public String outsideSchema() {
       return name.namespace().substring(dot() + 1);
     }
@@ -130,7 +133,7 @@ public sealed interface ResolvedRelation {
   /**
    * A view.
    *
-   * @param definition what it says
+   * @param definition the view's parsed definition
    */
   record ResolvedView(RelationName name, Policy policy, Pin pin, ViewDefinition definition)
       implements ResolvedRelation {
@@ -148,11 +151,14 @@ public sealed interface ResolvedRelation {
   /**
    * A view of {@code information_schema} or {@code pg_catalog}.
    *
-   * @param rows what it is made of, see {@link SchemaRows}
+   * @param rows the underlying data; see {@link SchemaRows}
    */
   record ResolvedSchemaView(RelationName name, Pin pin, String rows, String version)
       implements ResolvedRelation {
-    /** The rows are already what the caller may see. */
+    /**
+     * No restrictions are needed, because the rows already contain only objects visible to the
+     * caller.
+     */
     private static final Policy EVERYTHING = Policy.newBuilder().setHash("everything").build();
 
     @Override
@@ -169,7 +175,7 @@ public sealed interface ResolvedRelation {
       return new ResolvedSchemaView(relation, state, rows, version);
     }
 
-    /** Not known here: the SQL engine has them, and they never change. */
+    /** Returns an empty list: only DuckDB knows the columns, and they never change. */
     @Override
     public List<String> columns() {
       return List.of();

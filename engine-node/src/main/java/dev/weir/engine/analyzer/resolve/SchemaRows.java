@@ -21,9 +21,8 @@ import org.apache.iceberg.util.Tasks;
 import org.apache.iceberg.util.ThreadPools;
 
 /**
- * What {@link SchemaViews} show: namespaces, tables, views and columns that one caller may see, as
- * JSON that the SQL engine reads. Equal for catalogs that look the same, whatever was written into
- * their tables.
+ * Builds the data behind {@link SchemaViews}: the namespaces, tables, views and columns visible to
+ * one caller, as JSON for DuckDB. The output depends only on definitions, not on table contents.
  */
 final class SchemaRows {
   private static final JsonFactory JSON = new JsonFactory();
@@ -31,7 +30,9 @@ final class SchemaRows {
   private SchemaRows() {}
 
   /**
-   * @param listed everything that the caller may see
+   * Builds the JSON.
+   *
+   * @param listed all objects visible to the caller
    */
   static String of(ListRelationsResponse listed, MetadataCache metadata) {
     Map<RelationName, RelationShape> relations =
@@ -50,7 +51,7 @@ final class SchemaRows {
     return write(namespaces, relations);
   }
 
-  /** A table whose metadata is damaged is there, too, but nobody knows its columns. */
+  /** Returns a relation's shape. A table with corrupt metadata is still listed, without columns. */
   private static RelationShape shape(Relation relation, MetadataCache metadata) {
     boolean view = relation.getKind() == RelationKind.VIEW;
     try {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The views of {@code information_schema} and {@code pg_catalog}, by which tools look for tables.
- * They are the SQL engine's own, over the relations that the caller may see.
+ * The views of {@code information_schema} and {@code pg_catalog}, which tools use to discover
+ * tables. They use DuckDB's own definitions, restricted to the relations visible to the caller.
  */
 final class SchemaViews {
   private static final String POSTGRES = "pg_catalog";
@@ -50,20 +50,23 @@ final class SchemaViews {
 
   private SchemaViews() {}
 
-  /** Whether the name, in lower case, is one of them. */
+  /** Returns whether the lowercase name is a system view. */
   static boolean contains(RelationName folded) {
     return NAMES.getOrDefault(folded.namespace(), Set.of()).contains(folded.name());
   }
 
-  /** The namespace of a name that is written without one. */
+  /** Returns the namespace of an unqualified name. */
   static String namespaceOf(String name, String defaultNamespace) {
-    // As in PostgreSQL, whose clients ask for pg_class and mean its catalog.
+    // As in PostgreSQL, an unqualified name such as pg_class resolves to pg_catalog.
     return NAMES.get(POSTGRES).contains(name.toLowerCase(Locale.ROOT))
         ? POSTGRES
         : defaultNamespace;
   }
 
-  /** Their full names in one of the two namespaces, for suggestions; none in any other. */
+  /**
+   * Returns the qualified names of the system views in a namespace, for hints; empty for any other
+   * namespace.
+   */
   static List<String> in(String namespace) {
     String folded = namespace.toLowerCase(Locale.ROOT);
     return NAMES.getOrDefault(folded, Set.of()).stream()

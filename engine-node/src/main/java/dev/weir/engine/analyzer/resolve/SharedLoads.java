@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
 /**
- * Fills a cache from the object store, with one load for concurrent requests of a key.
+ * Fills a cache from the object store, sharing one load among concurrent requests for a key.
  *
  * <p>Caffeine's own loading holds a lock: during an outage of the store, waiting queries could not
  * be cancelled, and would each run into the timeout one after another. Thread-safe.
@@ -23,10 +23,10 @@ public final class SharedLoads<K, V> {
   }
 
   /**
-   * The cached value, or the result of {@code loader}. If a load by another thread fails, each
-   * waiting thread loads for itself.
+   * Returns the cached value or the result of {@code loader}. If another thread's load fails, each
+   * waiting thread runs its own load.
    *
-   * @throws WeirException CANCELLED if the thread is interrupted while it waits
+   * @throws WeirException CANCELLED if the thread is interrupted while waiting
    */
   public V load(K key, Function<K, V> loader) {
     V cached = cache.getIfPresent(key);

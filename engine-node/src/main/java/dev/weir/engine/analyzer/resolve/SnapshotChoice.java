@@ -11,7 +11,7 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** Which snapshot of a table a pin means. Pure. */
+/** Resolves a {@link Pin} to a snapshot of a table. Stateless. */
 final class SnapshotChoice {
   private SnapshotChoice() {}
 
@@ -47,10 +47,10 @@ final class SnapshotChoice {
 
   private static String earliest(TableMetadata table) {
     return table.snapshotLog().isEmpty()
-        ? "It has no snapshots yet."
-        : "Its first one is "
+        ? "The table has no snapshots yet."
+        : "The earliest snapshot is "
             + table.snapshotLog().getFirst().snapshotId()
-            + " of "
+            + ", from "
             + Instant.ofEpochMilli(table.snapshotLog().getFirst().timestampMillis())
             + ".";
   }

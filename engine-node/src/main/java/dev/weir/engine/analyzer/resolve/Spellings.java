@@ -16,10 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds relations whatever the case of their names, as the SQL engine does, though the catalog is
- * case-sensitive. The exact spelling wins, so that {@code stock} and {@code "Stock"} can be two
- * tables. All names are listed only when a name does not exist as written. Used for one statement
- * by one thread.
+ * Looks up relations case-insensitively, as DuckDB does, although the catalog is case-sensitive. An
+ * exact match wins, so {@code stock} and {@code "Stock"} can be two tables. The catalog is listed
+ * only if a name does not exist as written. Used for one statement by one thread.
  */
 final class Spellings {
   private final RelationSource meta;
@@ -34,8 +33,8 @@ final class Spellings {
   }
 
   /**
-   * The relation for each of {@code names}, all at one point in the catalog's log. An ambiguous
-   * name has none.
+   * Returns the relation for each name, from one consistent state of the catalog. An ambiguous name
+   * is not found.
    */
   Map<RelationName, Relation> resolve(Collection<RelationName> names) {
     if (names.isEmpty()) {
@@ -56,7 +55,10 @@ final class Spellings {
     return respelled ? ask(names) : answers;
   }
 
-  /** The names that differ only in case and match best, level by level from the outermost. */
+  /**
+   * Returns the best matches among the names that differ only in case, comparing level by level
+   * from the outermost.
+   */
   private List<RelationName> closest(RelationName written) {
     RelationName folded = written.folded();
     List<RelationName> candidates =
@@ -90,11 +92,11 @@ final class Spellings {
     return answers;
   }
 
-  /** What the user may have meant, as a sentence. */
+  /** Returns a hint that suggests alternatives for a name that was not found. */
   String hint(RelationName written) {
     List<String> known = SchemaViews.in(written.namespace());
     if (!known.isEmpty()) {
-      return "There are " + String.join(", ", known) + ".";
+      return "The available views are " + String.join(", ", known) + ".";
     }
     List<RelationName> ambiguous = closest(written);
     if (ambiguous.size() > 1) {
@@ -111,11 +113,14 @@ final class Spellings {
     return similar != null
         ? "Did you mean " + similar + "?"
         : names.isEmpty()
-            ? "There are no tables that you may see."
-            : "SHOW TABLES lists what you may see.";
+            ? "No tables are visible to you."
+            : "Run SHOW TABLES to list the tables that you can access.";
   }
 
-  /** What {@code information_schema} and its like show, without the name of one of their views. */
+  /**
+   * Returns the data behind {@code information_schema} and {@code pg_catalog}, not yet tied to a
+   * particular view.
+   */
   ResolvedSchemaView schema(MetadataCache metadata) {
     if (schema == null) {
       String known = meta.schemaRows();

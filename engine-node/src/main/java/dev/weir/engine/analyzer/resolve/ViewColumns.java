@@ -14,8 +14,8 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets {@code *} in a view go on to mean the columns that it meant when the view was made, whatever
- * has become of the tables: found by their names, or by their ids where they were renamed. Pure.
+ * Keeps {@code *} in a view bound to the columns that existed when the view was created, however
+ * its tables have changed since. Columns are matched by name, or by field ID if they were renamed.
  */
 public final class ViewColumns {
   private final Resolution resolution;
@@ -25,18 +25,19 @@ public final class ViewColumns {
   }
 
   /**
-   * Columns of a relation for a view.
+   * The columns that a view selects from a relation.
    *
-   * @param items of a SELECT, those that the view was made for in their order
-   * @param later names of those that came since
+   * @param items select items for the columns that existed when the view was created, in their
+   *     original order
+   * @param later names of the columns added since
    */
   private record Selection(List<String> items, List<String> later) {}
 
   /**
-   * What the view has to select from a relation that it names; null when it may read the relation
-   * as it is.
+   * Returns the select list through which the view must read a relation, or null if it can read the
+   * relation directly.
    *
-   * @throws WeirException COLUMN_NOT_FOUND when a column that the view shows is gone
+   * @throws WeirException COLUMN_NOT_FOUND if a column of the view has been dropped
    */
   public @Nullable String selected(ResolvedView view, TableReference reference) {
     ResolvedRelation relation = find(view, reference);
@@ -61,7 +62,7 @@ public final class ViewColumns {
     return resolution.find(reference, view.definition().defaultNamespace(), view.pin());
   }
 
-  /** Names of the columns that reading the relation gives. */
+  /** Returns the names of the columns that the relation currently yields. */
   private List<String> columnsNow(ResolvedRelation relation) {
     if (!(relation instanceof ResolvedView view) || view.definition().loneStar() == null) {
       return relation.columns();
@@ -83,7 +84,9 @@ public final class ViewColumns {
       String called = now.contains(name) ? name : renamed(relation, then, name);
       if (called == null) {
         throw outOfDate(
-            List.of(view), "the column " + name + " of " + relation.name() + " is gone", null);
+            List.of(view),
+            "the column " + name + " of " + relation.name() + " no longer exists",
+            null);
       }
       later.remove(called);
       items.add(SqlText.name(called) + (called.equals(name) ? "" : " AS " + SqlText.name(name)));
@@ -91,7 +94,10 @@ public final class ViewColumns {
     return new Selection(items, later);
   }
 
-  /** What the column is called now that was called so when the table had those columns. */
+  /**
+   * Returns the current name of the column that was called {@code name} when the table had the
+   * columns {@code then}, or null if the column was dropped.
+   */
   private static @Nullable String renamed(
       ResolvedRelation relation, List<String> then, String name) {
     if (relation instanceof ResolvedTable table) {
@@ -109,9 +115,10 @@ public final class ViewColumns {
   }
 
   /**
-   * The failure of a query over views whose tables have changed so that they mean nothing any more.
+   * Creates the error for a query whose views are no longer valid because their tables have
+   * changed.
    *
-   * @param views one, or those of which one is meant
+   * @param views the invalid view, or the candidates if it is not known which
    */
   public static WeirException outOfDate(
       List<ResolvedView> views, String reason, @Nullable Throwable cause) {
@@ -123,7 +130,8 @@ public final class ViewColumns {
             + names
             + " is out of date: "
             + reason,
-        "Make it anew: SHOW CREATE VIEW prints its query for CREATE OR REPLACE VIEW.",
+        "Recreate the view: print its query with SHOW CREATE VIEW, then run CREATE OR "
+            + "REPLACE VIEW.",
         cause);
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds views that lead back to themselves, and views that are nested too deeply. Pure. */
+/** Detects views that refer to themselves and views that are nested too deeply. */
 final class ViewCycles {
   private final Resolution resolution;
   private final int depthMax;
@@ -44,14 +44,14 @@ final class ViewCycles {
               .collect(Collectors.joining(" → "));
       throw new WeirException(
           ErrorCode.CYCLIC_VIEW,
-          "view " + view.name() + " leads back to itself: " + cycle + " → " + key.name(),
-          "Change one of the views with CREATE OR REPLACE VIEW.");
+          "view " + view.name() + " refers to itself: " + cycle + " → " + key.name(),
+          "Break the cycle by changing one of the views with CREATE OR REPLACE VIEW.");
     }
     if (path.size() >= depthMax) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "views are nested more than " + depthMax + " deep",
-          "Make one of them a table.");
+          "views are nested more than " + depthMax + " levels deep",
+          "Materialize one of the views as a table.");
     }
     path.add(key);
     int deepest = 0;

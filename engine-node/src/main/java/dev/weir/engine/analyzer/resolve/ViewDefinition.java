@@ -21,16 +21,17 @@ import org.apache.iceberg.view.ViewVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a view says.
+ * The parsed definition of a view.
  *
- * @param metadataLocation immutable, so it stands for all the rest
- * @param statement its query
- * @param defaultNamespace where its query looks up unqualified names
- * @param columns names of its columns; empty: those of its query
- * @param ordered columns that its query takes in their order, as they were when the view was made,
- *     by the full name of their table or view: in lower case, unless two differ only in case
- * @param loneStar the relation when it is {@code SELECT *} from one: then it also shows the columns
- *     that came later; null for every other view
+ * @param metadataLocation location of the immutable metadata file, which therefore identifies this
+ *     definition
+ * @param statement the view's query
+ * @param defaultNamespace the namespace of unqualified names in the query
+ * @param columns the view's column names; empty to use the query's
+ * @param ordered the columns that the query uses by position, as of the view's creation, keyed by
+ *     the qualified name of their table or view (lowercase, unless two names differ only in case)
+ * @param loneStar the source relation if the query is a plain {@code SELECT *} from one relation,
+ *     in which case the view also shows columns added later; otherwise null
  */
 public record ViewDefinition(
     String metadataLocation,
@@ -39,13 +40,13 @@ public record ViewDefinition(
     List<String> columns,
     Map<String, List<String>> ordered,
     @Nullable TableReference loneStar) {
-  /** The property of a view that keeps {@link #ordered}, as JSON. */
+  /** The view property that stores {@link #ordered} as JSON. */
   public static final String ORDERED = "weir.ordered-columns";
 
   private static final List<String> DIALECTS = List.of("weir", "duckdb");
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** What makes other columns of a {@code *}. */
+  /** Syntax tree fields of the modifiers that change the columns of a {@code *}. */
   private static final List<String> STAR_CHANGES =
       List.of("exclude_list", "qualified_exclude_list", "replace_list", "rename_list");
 
@@ -58,8 +59,8 @@ public record ViewDefinition(
                 () ->
                     new WeirException(
                         ErrorCode.STATEMENT_NOT_SUPPORTED,
-                        "view " + name + " has no SQL that can be read",
-                        "Create it again with CREATE OR REPLACE VIEW."));
+                        "view " + name + " has no SQL representation",
+                        "Recreate the view with CREATE OR REPLACE VIEW."));
     String namespace = String.join(".", version.defaultNamespace().levels());
     List<String> columns = metadata.schema().columns().stream().map(NestedField::name).toList();
     String defaultNamespace = namespace.isEmpty() ? name.namespace() : namespace;
@@ -68,8 +69,8 @@ public record ViewDefinition(
       if (statement.hasUnknownPivots()) {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
-            "PIVOT has no list of values, so its columns would change with the rows",
-            "Create the view again with ON column IN (…).");
+            "PIVOT has no list of values, so the view's columns would depend on the data",
+            "Recreate the view with ON column IN (…).");
       }
       TableReference loneStar = DIALECTS.contains(sql.dialect()) ? loneStar(statement) : null;
       String recorded = metadata.properties().get(ORDERED);
@@ -77,7 +78,8 @@ public record ViewDefinition(
       if (recorded != null) {
         ordered = JSON.readValue(recorded, new TypeReference<>() {});
       } else if (loneStar != null) {
-        // Views of the first release have no such property, but here the columns are their own.
+        // Views created by the first release lack the property. For a plain SELECT *, the view's
+        // own columns are equivalent.
         RelationName read = RelationName.of(loneStar.path(), defaultNamespace);
         ordered = Map.of(keyOf(read), columns);
       }
@@ -85,25 +87,32 @@ public record ViewDefinition(
     } catch (JsonProcessingException e) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the property " + ORDERED + " of view " + name + " cannot be read",
-          "Create the view again with CREATE OR REPLACE VIEW.",
+          "the property "
+              + ORDERED
+              + " of view "
+              + name
+              + " is not valid JSON of the expected form",
+          "Recreate the view with CREATE OR REPLACE VIEW.",
           e);
     } catch (WeirException e) {
       throw new WeirException(e.code(), "in view " + name + ": " + e.getMessage(), e.hint(), e);
     }
   }
 
-  /** The columns that the query takes in their order from that relation; null: it does not. */
+  /**
+   * Returns the columns that the query uses by position from a relation, or null if it uses none
+   * that way.
+   */
   @Nullable List<String> orderedOf(RelationName relation) {
     return ordered.getOrDefault(relation.toString(), ordered.get(keyOf(relation)));
   }
 
-  /** How {@link #ordered} calls a relation. */
+  /** Returns the key of a relation in {@link #ordered}. */
   public static String keyOf(RelationName relation) {
     return relation.folded().toString();
   }
 
-  /** What the property {@link #ORDERED} of a new view has to be. */
+  /** Serializes the value of the {@link #ORDERED} property for a new view. */
   public static String recorded(Map<String, List<String>> ordered) {
     try {
       return JSON.writeValueAsString(ordered);

@@ -1,4 +1,4 @@
-/** Names of a statement to pinned relations and what the caller may see of them. */
+/** Resolution of a statement's names to pinned relations and the caller's access policies. */
 @NullMarked
 package dev.weir.engine.analyzer.resolve;
 
