@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apache.iceberg.catalog.Catalog;
 
-/** A worker and a scheduler in one process. Closing it leaves what it was given open. */
+/**
+ * The worker component: a job worker and a scheduler in one process. Closing it does not close its
+ * dependencies.
+ */
 public final class WorkerNode implements AutoCloseable {
   private final Worker worker;
   private final Scheduler scheduler;
@@ -35,15 +38,15 @@ public final class WorkerNode implements AutoCloseable {
   }
 
   /**
-   * What it works with.
+   * The dependencies of the worker component.
    *
    * @param database the metadata DB
-   * @param coordination has the jobs
-   * @param gateway runs every query
-   * @param meta knows principals and snapshots
-   * @param store keeps results; opened when there is one
-   * @param catalog has the tables, with the rights of the service
-   * @param reports what they are made with
+   * @param coordination provides the job queue
+   * @param gateway runs all queries
+   * @param meta the meta service, for principals and snapshots
+   * @param store stores results; opened on first use
+   * @param catalog the Iceberg catalog, accessed with the service's own privileges
+   * @param reports dependencies for generating and sending reports
    */
   public record Ports(
       MetadataDatabase database,
@@ -55,10 +58,10 @@ public final class WorkerNode implements AutoCloseable {
       ReportRunner.Parts reports) {}
 
   /**
-   * Begins to work.
+   * Starts the worker and the scheduler.
    *
-   * @param name of this worker, for people
-   * @param jobsMax that it does at once
+   * @param name human-readable name of this worker
+   * @param jobsMax maximum number of concurrent jobs
    */
   public static WorkerNode start(String name, int jobsMax, Ports ports, CollectorRegistry metrics) {
     InstantSource clock = InstantSource.system();

@@ -1,4 +1,4 @@
-/** Workers and the scheduler, put together. */
+/** The worker component, which wires the job handlers and the scheduler. */
 @NullMarked
 package dev.weir.worker;
 

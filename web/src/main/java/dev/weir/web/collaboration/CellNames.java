@@ -9,28 +9,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/** Finds out which cells of a notebook only have another name. Pure. */
+/** Detects renamed cells between two versions of a notebook. Pure functions. */
 public final class CellNames {
   private CellNames() {}
 
-  /** A cell and its place. */
+  /** A cell and its position in the notebook. */
   private record Placed(int place, JsonNode cell) {
     String name() {
       return cell.path("name").asText();
     }
 
-    /** What it says, whatever its name is. */
+    /** Returns the cell's content, excluding its name. */
     List<JsonNode> content() {
       return List.of(cell.path("sql"), cell.path("text"), cell.path("chart"));
     }
   }
 
   /**
-   * New names by old ones: of cells that say the same, and then of those that stand where a cell of
-   * their kind is gone.
+   * Maps old cell names to new ones. Cells are matched first by identical content, then by position
+   * and type.
    *
-   * @param before the notebook's {@code spec}
-   * @param after the same later
+   * @param before the notebook's previous {@code spec}
+   * @param after the notebook's new {@code spec}
    */
   public static Map<String, String> renamed(JsonNode before, JsonNode after) {
     List<Placed> gone = without(before, after);
@@ -64,7 +64,7 @@ public final class CellNames {
     }
   }
 
-  /** Cells of one whose names the other does not have. */
+  /** Returns the cells of {@code spec} whose names do not occur in {@code other}. */
   private static List<Placed> without(JsonNode spec, JsonNode other) {
     Set<String> names = new HashSet<>();
     other.path("cells").forEach(cell -> names.add(cell.path("name").asText()));

@@ -29,23 +29,23 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * Keeps the stored notebook and the document in which people write it the same. The notebook is the
- * truth for everybody else: what people type is stored into it, and what others store in it becomes
- * an edit of the document. Thread-safe.
+ * Synchronizes a stored notebook with the Yjs document in which users edit it. The stored notebook
+ * is the source of truth for all other readers: edits are saved to it, and external changes to it
+ * are applied to the document as edits. Thread-safe.
  */
 final class NotebookDocuments {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** So many edits are kept one by one before they are put together. */
+  /** Number of individually stored edits above which they are compacted. */
   private static final int EDITS_MAX = 200;
 
   /**
-   * A notebook whose definition is longer is not stored: reading it after each edit would take too
-   * long. A thousand cells of five hundred characters are half of it.
+   * Maximum length of a spec that is saved, because reading a longer one after every edit would be
+   * too slow. This is twice the size of 1,000 cells of 500 characters.
    */
   static final int LETTERS_MAX = 1_000_000;
 
-  /** So often it is tried again when others store the notebook at the same time. */
+  /** Maximum number of attempts when the notebook is stored concurrently. */
   private static final int ATTEMPTS_MAX = 20;
 
   private final ContentShelf<Notebook, StoredContent> shelf;
@@ -65,7 +65,7 @@ final class NotebookDocuments {
   }
 
   /**
-   * Whether somebody who may see a notebook may write it, too.
+   * Checks that the caller may view the notebook, and returns whether they may also edit it.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -78,7 +78,10 @@ final class NotebookDocuments {
     return shelf.isEditable(caller, stored, shelf.document(stored));
   }
 
-  /** Whether the caller may see the notebook; true if it was deleted, which ends every visit. */
+  /**
+   * Returns whether the caller may view the notebook. Returns true for a deleted notebook, because
+   * deletion disconnects all participants anyway.
+   */
   boolean isReadable(Caller caller, String slug) {
     return shelf
         .find(caller, Slug.parse(slug))
@@ -87,13 +90,13 @@ final class NotebookDocuments {
   }
 
   /**
-   * The document of a notebook as it is stored now.
+   * Returns the notebook's document, synchronized with the stored notebook.
    *
-   * @param begins whether one is begun where there is none
+   * @param begins whether to create the document if it does not exist
    */
   Optional<NotebookDocument> open(Caller caller, String slug, boolean begins) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      // The document first: it is never ahead of the notebook then.
+      // Read the document first, so that its version is never newer than the notebook's.
       Optional<NotebookDocument> document = documents.find(caller.tenant(), slug);
       StoredContent stored = load(caller, slug);
       if (document.isPresent() && document.get().version() == stored.version()) {
@@ -116,7 +119,7 @@ final class NotebookDocuments {
     throw busy(slug);
   }
 
-  /** Makes an edit of what somebody has stored past the document. */
+  /** Applies an external change of the stored notebook to the document as an edit. */
   private void take(NotebookDocument document, StoredContent stored) {
     Change change = script.change(document.savedParts(), spec(stored));
     boolean unused =
@@ -129,9 +132,9 @@ final class NotebookDocuments {
   }
 
   /**
-   * Stores what people have written as the notebook.
+   * Saves the document's pending edits to the stored notebook.
    *
-   * @throws WeirException when the notebook cannot be stored like that, as {@link ContentShelf#put}
+   * @throws WeirException for the same reasons as {@link ContentShelf#put}
    */
   void save(Caller caller, String slug) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -142,7 +145,7 @@ final class NotebookDocuments {
       NotebookDocument document = found.get();
       List<String> authors = documents.listUnsavedEditors(document);
       if (authors.isEmpty()) {
-        // Another web server has saved and compacted these edits meanwhile.
+        // Another web server has already saved and compacted these edits.
         continue;
       }
       Reading reading = script.read(document);
@@ -155,7 +158,7 @@ final class NotebookDocuments {
     throw busy(slug);
   }
 
-  /** False when somebody else has stored the notebook meanwhile. */
+  /** Stores the spec. Returns false if the notebook was changed concurrently. */
   private boolean store(
       Caller caller, String slug, NotebookDocument document, String spec, List<String> authors) {
     if (spec.length() > LETTERS_MAX) {
@@ -163,17 +166,18 @@ final class NotebookDocuments {
           ErrorCode.INVALID_RESOURCE,
           String.format(
               Locale.ROOT,
-              "The notebook has %,d characters, and people can write %,d together.",
+              "The notebook has %,d characters, but collaborative editing supports at "
+                  + "most %,d.",
               spec.length(),
               LETTERS_MAX),
-          "Remove some, or move cells into another notebook. It is stored as soon as it is short"
-              + " enough.");
+          "Shorten the notebook or move cells to another notebook. It is saved as soon "
+              + "as it is within the limit.");
     }
     byte[] state = document.edits().size() > EDITS_MAX ? script.state(document) : null;
     ObjectNode resource = shelf.document(load(caller, slug));
     JsonNode before = resource.path("spec").deepCopy();
     ObjectNode next = json(spec);
-    // Whoever may write a notebook does not decide who else may.
+    // Preserve the stored grants: editors may not change who has access.
     next.remove("grants");
     next.setAll(resource.withObject("/spec").retain("grants"));
     resource.set("spec", next);
@@ -192,7 +196,7 @@ final class NotebookDocuments {
                               key(caller, slug), CellNames.renamed(before, next))),
                   authors));
       if (stored.version() == document.version()) {
-        // It said so already, and was not written again.
+        // The notebook was unchanged, so put() skipped the write that marks the edits as saved.
         documents.save(document, state);
       }
       return true;
@@ -221,14 +225,14 @@ final class NotebookDocuments {
     try {
       return (ObjectNode) JSON.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the script did not answer with JSON", e);
+      throw new IllegalStateException("the notebook script returned invalid JSON", e);
     }
   }
 
   private static WeirException busy(String slug) {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
-        "Others store the notebook '" + slug + "' all the time.",
-        "It is tried again in a moment.");
+        "Could not save the notebook '" + slug + "' because of repeated concurrent changes.",
+        "Wait for the automatic retry.");
   }
 }

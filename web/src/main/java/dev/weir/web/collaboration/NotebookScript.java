@@ -32,79 +32,91 @@ import org.graalvm.polyglot.proxy.ProxyExecutable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The code of the web app that reads and writes notebooks as Yjs documents, in this process: {@code
- * web/ui/src/features/notebooks/server.ts}. It sees what it is given, and no files, network or
- * classes. Reading it takes seconds, once. Thread-safe; one call at a time.
+ * Runs the web UI's code for reading and writing notebooks as Yjs documents ({@code server.ts}) in
+ * an embedded JavaScript engine. The script can access only its arguments, not files, the network
+ * or Java classes. Loading it takes seconds, once per instance. Thread-safe; calls run one at a
+ * time.
  */
 final class NotebookScript implements AutoCloseable {
   private static final String SCRIPT = "notebook.js";
 
-  /** Shared, so that the text of the script is understood once. Made by a {@link #thread}. */
+  /**
+   * Holds the engine, which is shared so that the script is parsed only once. Must be initialized
+   * on a {@link #thread}.
+   */
   private static final class Shared {
     static final Engine ENGINE =
         Engine.newBuilder("js").option("engine.WarnInterpreterOnly", "false").build();
   }
 
-  /** Documents that are kept read. */
+  /** Maximum number of parsed documents cached in the script. */
   private static final int HELD_MAX = 50;
 
   private final ExecutorService runner = Executors.newSingleThreadExecutor(NotebookScript::thread);
 
   /**
-   * The last edit that each document held by the script has, the one that was used last at last.
+   * The last applied edit number of each document cached in the script, in least-recently-used
+   * order.
    */
   private final Map<String, Long> held = new LinkedHashMap<>(16, 0.75f, true);
 
   private @Nullable Value functions;
 
   /**
-   * What a document says.
+   * The contents of a document.
    *
-   * @param spec of the notebook, JSON
-   * @param settling the edit that is needed first where changes of several people have met
+   * @param spec the notebook's spec as JSON
+   * @param settling an edit that must be applied first to resolve conflicts between concurrent
+   *     changes, or null
    */
   record Reading(String spec, byte @Nullable [] settling) {}
 
   /**
-   * A change that was made past a document.
+   * An external change applied to a document.
    *
-   * @param edit null when the document says it already
-   * @param state the document with it
+   * @param edit the resulting edit; null if the document already matches
+   * @param state the document's state including the edit
    */
   record Change(byte @Nullable [] edit, byte[] state) {}
 
-  /** A platform thread whose class loader shows the engine the language. */
+  /**
+   * Creates a platform thread whose context class loader lets the engine discover the JavaScript
+   * language.
+   */
   private static Thread thread(Runnable work) {
     Thread thread = Thread.ofPlatform().daemon().name("notebooks").unstarted(work);
     thread.setContextClassLoader(Engine.class.getClassLoader());
     return thread;
   }
 
-  /** Reads the script before anybody waits for it. */
+  /** Starts loading the script in the background. */
   void prepare() {
     runner.execute(this::functions);
   }
 
-  /** A new document that says what a notebook does. */
+  /** Creates a new document from a notebook spec. */
   byte[] begin(String spec) {
     return call(script -> bytes(script.invokeMember("begin", spec)));
   }
 
   /**
-   * Refuses what is no edit.
+   * Checks that the bytes are a valid Yjs update.
    *
-   * @throws WeirException BAD_REQUEST
+   * @throws WeirException BAD_REQUEST otherwise
    */
   void check(byte[] edit) {
     try {
       Object unused = call(script -> script.invokeMember("check", ByteBuffer.wrap(edit)).isNull());
     } catch (PolyglotException e) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "The edit cannot be read.", "Send it as Yjs writes it.", e);
+          ErrorCode.BAD_REQUEST,
+          "The edit is not a valid Yjs update.",
+          "Send edits in the Yjs binary update format.",
+          e);
     }
   }
 
-  /** What a document says after all of its edits. */
+  /** Returns the contents of a document after applying all its edits. */
   Reading read(NotebookDocument document) {
     return call(
         script -> {
@@ -112,14 +124,14 @@ final class NotebookScript implements AutoCloseable {
           Value read = script.invokeMember("read", document.id());
           Value settling = read.getMember("settling");
           if (!settling.isNull()) {
-            // It has an edit now that has no number yet.
+            // Evict the cached document, which now contains an edit that is not stored yet.
             forget(script, document.id());
           }
           return new Reading(read.getMember("spec").asString(), bytesOrNull(settling));
         });
   }
 
-  /** All of a document in one. */
+  /** Encodes the whole document as a single update. */
   byte[] state(NotebookDocument document) {
     return call(
         script -> {
@@ -129,10 +141,10 @@ final class NotebookScript implements AutoCloseable {
   }
 
   /**
-   * The change that makes a document say something else.
+   * Computes the edit that makes a document match a spec.
    *
-   * @param parts the document
-   * @param spec of the notebook, JSON
+   * @param parts the document's state and edits
+   * @param spec the notebook's spec as JSON
    */
   Change change(List<byte[]> parts, String spec) {
     return call(
@@ -187,7 +199,7 @@ final class NotebookScript implements AutoCloseable {
     return bytes;
   }
 
-  /** Throws what the script throws. */
+  /** Runs {@code work} on the script thread and rethrows its runtime exceptions. */
   private <T> T call(Function<Value, T> work) {
     try {
       return runner.submit(() -> work.apply(functions())).get();
@@ -195,10 +207,11 @@ final class NotebookScript implements AutoCloseable {
       if (e.getCause() instanceof RuntimeException failure) {
         throw failure;
       }
-      throw new IllegalStateException("the script has failed", e.getCause());
+      throw new IllegalStateException("the notebook script failed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "The notebook was not read.", null, e);
+      throw new WeirException(
+          ErrorCode.CANCELLED, "Reading the notebook was interrupted.", null, e);
     }
   }
 
@@ -233,14 +246,14 @@ final class NotebookScript implements AutoCloseable {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException("not UTF-8", e);
+      throw new IllegalArgumentException("the notebook document contains invalid UTF-8", e);
     }
   }
 
   private static String script() {
     try (InputStream in = NotebookScript.class.getResourceAsStream(SCRIPT)) {
       return new String(
-          Objects.requireNonNull(in, SCRIPT + " is missing").readAllBytes(),
+          Objects.requireNonNull(in, SCRIPT + " is missing from the build").readAllBytes(),
           StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Those who have one notebook open at this web server. What they write goes into the metadata DB,
- * and from there to everybody else: other web servers are only told to look. Thread-safe.
+ * The participants who have one notebook open on this web server. Edits are distributed through the
+ * metadata DB; other web servers are only notified to poll it. Thread-safe.
  */
 final class Room {
   private static final Logger LOG = LoggerFactory.getLogger(Room.class);
 
-  /** Between the first edit and the notebook's being stored. */
+  /** Delay between the first unsaved edit and saving the notebook. */
   private static final long SAVE_MILLIS = 500;
 
   private static final long RETRY_MILLIS = 5_000;
@@ -35,15 +35,15 @@ final class Room {
   private final Topics.Subscription subscription;
   private final List<Visitor> visitors = new CopyOnWriteArrayList<>();
 
-  /** Whether a save is to come. */
+  /** Whether a save is scheduled. */
   private final AtomicBoolean saving = new AtomicBoolean();
 
-  /** Held while the notebook is stored: two at once would only be in each other's way. */
+  /** Serializes saves, because concurrent saves would only conflict. */
   private final ReentrantLock storing = new ReentrantLock();
 
   private final AtomicBoolean looking = new AtomicBoolean();
 
-  /** Guarded by this, as all below. */
+  /** This and the following fields are guarded by this. */
   private boolean closed;
 
   private String document = "";
@@ -58,9 +58,9 @@ final class Room {
   }
 
   /**
-   * Lets somebody in and gives them the document.
+   * Adds a participant and sends them the document.
    *
-   * @return false when the room was closed meanwhile
+   * @return false if the room has been closed
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   synchronized boolean join(Visitor visitor) {
@@ -86,16 +86,16 @@ final class Room {
       visitor.send(TogetherMessages.stored(refusal));
     }
     visitors.add(visitor);
-    // Opening it may have made an edit of what somebody stored.
+    // Opening the document may have turned an external change into an edit.
     look(null, 0);
     if (found.isPresent() && editable && found.get().lastEdit() > found.get().savedEdit()) {
-      // Left by a server that was killed.
+      // Save edits left unsaved by a server that crashed.
       saveSoon(visitor.caller(), SAVE_MILLIS);
     }
     return true;
   }
 
-  /** Whether nobody is left. */
+  /** Removes a participant and returns whether the room is now closed. */
   synchronized boolean leave(Visitor visitor) {
     visitors.remove(visitor);
     if (visitors.isEmpty() && !closed) {
@@ -106,17 +106,17 @@ final class Room {
   }
 
   /**
-   * Keeps an edit, acknowledges it, and then tells the others.
+   * Stores an edit, acknowledges it, and broadcasts it to the other participants.
    *
-   * @throws WeirException BAD_REQUEST, PERMISSION_DENIED, RESOURCE_NOT_FOUND, QUEUE_FULL,
-   *     UNAVAILABLE: it was not kept
+   * @throws WeirException BAD_REQUEST, PERMISSION_DENIED, RESOURCE_NOT_FOUND, QUEUE_FULL or
+   *     UNAVAILABLE if the edit was not stored
    */
   void edit(Visitor visitor, byte[] edit) {
     Caller caller = visitor.recheck();
     if (!all.documents().isEditable(caller, slug)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "You may read the notebook '" + slug + "', not write it.",
+          "You have read-only access to the notebook '" + slug + "'.",
           "Ask its owner or an administrator, or save a copy.");
     }
     all.checks().check(edit);
@@ -135,7 +135,7 @@ final class Room {
     look(visitor, number.getAsLong());
   }
 
-  /** Tells the others where somebody is. */
+  /** Broadcasts a participant's presence to the other participants. */
   void tell(Visitor from, String state) {
     if (!visitors.contains(from)) {
       return;
@@ -145,7 +145,10 @@ final class Room {
     all.publish(tenant, slug, message);
   }
 
-  /** What another web server says: something for everybody here, or that there is something new. */
+  /**
+   * Handles a message from another web server. An empty message signals new edits; any other is
+   * forwarded to all participants.
+   */
   private void hear(String message) {
     if (!message.isEmpty()) {
       sendAll(message, null);
@@ -154,20 +157,23 @@ final class Room {
     }
   }
 
-  /** Looks for what others have written or stored. */
+  /** Polls for new edits and external changes, logging any failure. */
   void lookSafely() {
     looking.set(false);
     try {
       look(null, 0);
     } catch (WeirException e) {
-      LOG.atDebug().addKeyValue("notebook", slug).setCause(e).log("not looked for edits");
+      LOG.atDebug()
+          .addKeyValue("notebook", slug)
+          .setCause(e)
+          .log("failed to poll for notebook edits");
     }
   }
 
   /**
-   * Sends everybody here what is new.
+   * Sends new edits to all participants.
    *
-   * @param author of the edit {@code own}, who has it
+   * @param author the participant who made edit number {@code own} and need not receive it
    */
   private synchronized void look(@Nullable Visitor author, long own) {
     if (closed) {
@@ -176,7 +182,7 @@ final class Room {
     visitors.forEach(this::checkAccess);
     Optional<Progress> found = all.repository().findProgress(tenant, slug);
     if (!found.map(Progress::document).orElse("").equals(document)) {
-      // The notebook is gone, or its document was begun.
+      // The notebook was deleted, or its document was newly created.
       visitors.forEach(Visitor::restart);
       return;
     }
@@ -200,10 +206,11 @@ final class Room {
   }
 
   /**
-   * Disconnects a visitor who may no longer see the notebook. The client reconnects, and the
-   * refusal of that request tells the user why.
+   * Disconnects a participant who may no longer view the notebook. The client reconnects, and the
+   * rejection of that request shows the reason.
    *
-   * @throws WeirException UNAVAILABLE: nothing may be sent until permissions can be checked
+   * @throws WeirException UNAVAILABLE if permissions cannot be checked, in which case nothing may
+   *     be sent
    */
   private void checkAccess(Visitor visitor) {
     try {
@@ -227,19 +234,22 @@ final class Room {
     }
   }
 
-  /** Makes an edit of what somebody has stored past those who write. */
+  /** Applies an external change of the stored notebook to the document and distributes it. */
   private void take(Caller reader) {
     try {
       Optional<NotebookDocument> unused = all.documents().open(reader, slug, false);
     } catch (WeirException e) {
-      LOG.atDebug().addKeyValue("notebook", slug).setCause(e).log("change not taken");
+      LOG.atDebug()
+          .addKeyValue("notebook", slug)
+          .setCause(e)
+          .log("failed to apply external notebook change");
       return;
     }
     lookSafely();
     all.publish(tenant, slug, "");
   }
 
-  /** Some edits are no longer kept one by one. */
+  /** Sends the whole document, because some of the missing edits have been compacted. */
   private void sendWhole() {
     all.repository()
         .find(tenant, slug)
@@ -269,7 +279,7 @@ final class Room {
     WeirException failure;
     storing.lock();
     try {
-      // Whoever writes from now on is saved the next time.
+      // Edits from this point on schedule another save.
       saving.set(false);
       failure = all.save(caller, slug);
     } finally {

@@ -26,20 +26,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notebooks that people write together at this web server and others. Thread-safe. */
+/** Coordinates collaborative editing of notebooks across web servers. Thread-safe. */
 public final class SharedNotebooks implements AutoCloseable {
-  /** A larger edit is refused. */
+  /** Maximum size of one edit. */
   public static final int EDIT_BYTES_MAX = 1 << 20;
 
-  /** Where somebody is, as the client says it; a longer text is refused. */
+  /** Maximum length of a client's presence state. */
   public static final int PRESENCE_LETTERS_MAX = 4_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(SharedNotebooks.class);
 
-  /** Finds what no message told of: the server that carries them may be away, or another one. */
+  /**
+   * Polling interval that catches missed notifications, for example when the message broker is
+   * unavailable or was replaced.
+   */
   private static final long LOOK_MILLIS = 3_000;
 
-  /** More messages are not under way to other web servers; those look by themselves. */
+  /**
+   * Maximum number of in-flight messages to other web servers. Excess messages are dropped because
+   * those servers also poll.
+   */
   private static final int MESSAGES_MAX = 32;
 
   private final NotebookNews news;
@@ -48,7 +54,10 @@ public final class SharedNotebooks implements AutoCloseable {
   private final NotebookDocuments documents;
   private final NotebookScript script = new NotebookScript();
 
-  /** Looks at edits as they come: they must not wait until a large notebook has been read. */
+  /**
+   * A separate script instance for validating edits, so that they do not wait while a large
+   * notebook is read.
+   */
   private final NotebookScript checks = new NotebookScript();
 
   private final Semaphore messages = new Semaphore(MESSAGES_MAX);
@@ -57,7 +66,10 @@ public final class SharedNotebooks implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("notebook-timer").factory());
 
-  /** How often a notebook was found unsaved after the same edit. Only the timer's work uses it. */
+  /**
+   * Number of consecutive polls that found a notebook unsaved at the same edit. Used only by the
+   * timer task.
+   */
   private Map<UnsavedNotebook, Integer> unsaved = Map.of();
 
   public SharedNotebooks(
@@ -73,7 +85,7 @@ public final class SharedNotebooks implements AutoCloseable {
     repeat();
   }
 
-  /** Somebody's stay in a notebook. Closing it ends it. */
+  /** A participant's editing session in one notebook. Closing it leaves the notebook. */
   public final class Visit implements AutoCloseable {
     private final String key;
     private final Room room;
@@ -86,15 +98,15 @@ public final class SharedNotebooks implements AutoCloseable {
     }
 
     /**
-     * Takes an edit, as Yjs writes it. It is acknowledged when it is in the metadata DB.
+     * Applies a Yjs update, which is acknowledged once it is stored in the metadata DB.
      *
-     * @throws WeirException when it is not
+     * @throws WeirException if it could not be stored
      */
     public void edit(byte[] edit) {
       room.edit(visitor, edit);
     }
 
-    /** Tells the others where the visitor is. */
+    /** Broadcasts the participant's presence state. */
     public void tell(String state) {
       room.tell(visitor, state);
     }
@@ -108,7 +120,7 @@ public final class SharedNotebooks implements AutoCloseable {
   }
 
   /**
-   * Opens a notebook for somebody, who is sent its document and then everything that is written.
+   * Joins a notebook. The participant receives the current document, followed by all later edits.
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
@@ -131,7 +143,9 @@ public final class SharedNotebooks implements AutoCloseable {
     }
   }
 
-  /** Somebody has stored or deleted a notebook past those who write it. */
+  /**
+   * Notifies participants that a notebook was stored or deleted outside of collaborative editing.
+   */
   public void changed(String tenant, String slug) {
     Room room = rooms.get(tenant + "/" + slug);
     if (room != null) {
@@ -152,7 +166,7 @@ public final class SharedNotebooks implements AutoCloseable {
     return checks;
   }
 
-  /** Gets ready for what people will write. */
+  /** Starts loading the scripts in anticipation of edits. */
   void prepare() {
     checks.prepare();
     script.prepare();
@@ -162,7 +176,7 @@ public final class SharedNotebooks implements AutoCloseable {
     return news.listen(tenant, slug, listener);
   }
 
-  /** Sends a message to the rooms of the notebook at other web servers, without waiting. */
+  /** Asynchronously sends a message to the notebook's rooms on other web servers. */
   void publish(String tenant, String slug, String message) {
     if (!messages.tryAcquire()) {
       return;
@@ -174,14 +188,17 @@ public final class SharedNotebooks implements AutoCloseable {
               try {
                 news.tell(tenant, slug, message);
               } catch (WeirException e) {
-                LOG.atDebug().addKeyValue("notebook", slug).setCause(e).log("others not told");
+                LOG.atDebug()
+                    .addKeyValue("notebook", slug)
+                    .setCause(e)
+                    .log("failed to publish notebook event");
               } finally {
                 messages.release();
               }
             });
   }
 
-  /** Does something in a while, on a thread of its own. */
+  /** Runs a task on a new virtual thread after a delay. */
   void later(long millis, Runnable work) {
     try {
       var unused =
@@ -194,13 +211,13 @@ public final class SharedNotebooks implements AutoCloseable {
     }
   }
 
-  /** Stores what was written; why it cannot be, when it cannot. */
+  /** Saves pending edits. Returns the failure, or null on success. */
   @Nullable WeirException save(Caller caller, String slug) {
     try {
       documents.save(caller, slug);
       return null;
     } catch (WeirException e) {
-      LOG.atDebug().addKeyValue("notebook", slug).setCause(e).log("notebook not stored");
+      LOG.atDebug().addKeyValue("notebook", slug).setCause(e).log("failed to save notebook");
       return e;
     }
   }
@@ -213,20 +230,23 @@ public final class SharedNotebooks implements AutoCloseable {
             rooms.values().forEach(Room::lookSafely);
             saveLeft();
           } catch (WeirException e) {
-            LOG.atDebug().setCause(e).log("not looked for edits that were left");
+            LOG.atDebug().setCause(e).log("failed to check for unsaved notebook edits");
           } finally {
             repeat();
           }
         });
   }
 
-  /** Stores what was written at a web server that is gone. One that is there has been quicker. */
+  /**
+   * Saves edits left by a web server that has stopped. A running server saves its edits before the
+   * second poll.
+   */
   private void saveLeft() {
     Map<UnsavedNotebook, Integer> now = new HashMap<>();
     for (UnsavedNotebook each : repository.listUnsaved()) {
       int times = unsaved.getOrDefault(each, 0) + 1;
       now.put(each, times);
-      // Once: what could not be stored then cannot be until somebody changes it.
+      // Try only once: a failed save cannot succeed until the document changes again.
       if (times == 2) {
         users.find(each.tenant(), each.editor()).ifPresent(editor -> save(editor, each.slug()));
       }

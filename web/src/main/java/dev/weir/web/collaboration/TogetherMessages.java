@@ -8,16 +8,22 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import org.jspecify.annotations.Nullable;
 
-/** What the server says to those who have a notebook open, beside its edits. Pure. */
+/**
+ * Builds the JSON messages that the server sends to a notebook's participants. Edits are sent
+ * separately as binary messages. Pure functions.
+ */
 final class TogetherMessages {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** The last edit is in the metadata DB. */
+  /** Acknowledges that the participant's last edit is stored in the metadata DB. */
   static final String SAVED = of("saved").toString();
 
   private TogetherMessages() {}
 
-  /** The document follows in so many binary messages; none: nobody has written here yet. */
+  /**
+   * Confirms a join. The document follows in {@code parts} binary messages, which is zero if no
+   * document exists yet.
+   */
   static String joined(String document, boolean editable, int parts) {
     return of("joined")
         .put("document", document)
@@ -27,9 +33,9 @@ final class TogetherMessages {
   }
 
   /**
-   * Where somebody is.
+   * Builds a participant's presence message.
    *
-   * @param state as the client says it
+   * @param state opaque state sent by the client
    */
   static String presence(Caller caller, String state) {
     String name = caller.displayName().isBlank() ? caller.principal() : caller.displayName();
@@ -37,9 +43,9 @@ final class TogetherMessages {
   }
 
   /**
-   * The notebook itself has been stored.
+   * Reports the outcome of saving the notebook.
    *
-   * @param failure why it could not be; null: it was
+   * @param failure the error, or null on success
    */
   static String stored(@Nullable WeirException failure) {
     ObjectNode message = of("stored");

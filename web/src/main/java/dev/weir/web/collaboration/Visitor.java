@@ -3,27 +3,24 @@ package dev.weir.web.collaboration;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 
-/**
- * Somebody who has a notebook open, at the other end of a live socket. Only {@link #recheck}
- * blocks.
- */
+/** A user who has a notebook open over a WebSocket connection. Only {@link #recheck} blocks. */
 public interface Visitor {
-  /** Who it is. */
+  /** Returns the user as authenticated when joining. */
   Caller caller();
 
   /**
-   * The user with its current roles.
+   * Returns the user with their current roles.
    *
-   * @throws WeirException UNAUTHENTICATED when its token or session has ended
+   * @throws WeirException UNAUTHENTICATED if the token or session is no longer valid
    */
   Caller recheck();
 
-  /** Sends a message. */
+  /** Sends a text message. */
   void send(String message);
 
-  /** Sends an edit, or a whole document as one. */
+  /** Sends a Yjs update, which may be a whole document. */
   void send(byte[] edit);
 
-  /** Ends the connection, after which the other end opens the notebook again. */
+  /** Closes the connection so that the client reconnects and rejoins the notebook. */
   void restart();
 }

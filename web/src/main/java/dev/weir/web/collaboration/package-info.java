@@ -1,4 +1,4 @@
-/** Notebooks that several people write at once, on one or several web servers. */
+/** Collaborative editing of notebooks across one or more web servers. */
 @NullMarked
 package dev.weir.web.collaboration;
 

@@ -17,9 +17,9 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Browser sessions. Each is bound to the API token that opened it: when the token is revoked,
- * expires or its principal loses a role, the session follows within {@code sessionRecheckMillis}.
- * Thread-safe.
+ * Manages browser sessions. Each session is bound to the API token that opened it. Revocation or
+ * expiration of the token, and changes to the user's roles, apply to the session within {@code
+ * sessionRecheckMillis}. Thread-safe.
  */
 public final class SessionService {
   private static final long CACHED_SESSIONS_MAX = 10_000;
@@ -54,17 +54,17 @@ public final class SessionService {
   }
 
   /**
-   * Opens a session for the owner of the token.
+   * Opens a session for the token's user.
    *
-   * @throws WeirException BAD_REQUEST without a token, UNAUTHENTICATED for a wrong one
+   * @throws WeirException BAD_REQUEST if the token is missing, UNAUTHENTICATED if it is invalid
    */
   public OpenedSession open(@Nullable SessionRequest request) {
     String token = request == null || request.token() == null ? "" : request.token().trim();
     if (token.isEmpty() || token.length() > TOKEN_LENGTH_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The request has no usable 'token'.",
-          "Send {\"token\": \"…\"}; './weir token' prints one.");
+          "The request's 'token' is missing or too long.",
+          "Send {\"token\": \"…\"}. Run './weir token' to get a token.");
     }
     Caller caller = authenticate(token);
     SessionSecret secret = SessionSecret.random();
@@ -83,10 +83,10 @@ public final class SessionService {
   }
 
   /**
-   * Who a cookie belongs to.
+   * Returns the user of a session cookie.
    *
-   * @throws WeirException UNAUTHENTICATED when there is no such session, or its token is no longer
-   *     good
+   * @throws WeirException UNAUTHENTICATED if the session does not exist or its token is no longer
+   *     valid
    */
   public Caller find(String cookie) {
     SessionSecret secret = SessionSecret.parse(cookie).orElseThrow(SessionService::noSession);
@@ -102,7 +102,7 @@ public final class SessionService {
     return caller;
   }
 
-  /** Ends the session of that cookie, when there is one. */
+  /** Deletes the cookie's session if it exists. */
   public void close(String cookie) {
     SessionSecret.parse(cookie)
         .ifPresent(
@@ -119,7 +119,10 @@ public final class SessionService {
             });
   }
 
-  /** The Warehouse's {@code spec.auth.sessionLifetime}, if there is a Warehouse. */
+  /**
+   * Returns the Warehouse's {@code spec.auth.sessionLifetime}, or the configured lifetime if it is
+   * not set.
+   */
   private long lifetimeMillis() {
     long millis = settings.load().getSessionLifetimeMillis();
     return millis > 0 ? millis : configuredLifetimeMillis;
@@ -150,6 +153,6 @@ public final class SessionService {
     return new WeirException(
         ErrorCode.UNAUTHENTICATED,
         "The session has ended.",
-        "Sign in again; './weir token' prints a token.");
+        "Sign in again. Run './weir token' to get a token.");
   }
 }

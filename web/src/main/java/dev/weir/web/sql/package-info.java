@@ -1,4 +1,7 @@
-/** Text of SQL that web writes itself. Names are quoted here; values are always parameters. */
+/**
+ * Support for SQL that the web component generates. Identifiers are quoted; values are always
+ * passed as parameters.
+ */
 @NullMarked
 package dev.weir.web.sql;
 

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens of the tenant, which meta keeps: everyone's for administrators, for everybody else their
- * own, and nothing tells them of others. Thread-safe.
+ * Manages a tenant's API tokens, which the meta service stores. Administrators access all tokens.
+ * Other users access only their own and cannot detect those of others. Thread-safe.
  */
 public final class TokenService {
   private static final Duration LIFETIME = Duration.ofDays(30);
@@ -36,25 +36,25 @@ public final class TokenService {
   }
 
   /**
-   * Makes a token and hands it out, for the only time.
+   * Creates a token. The secret is returned only by this call.
    *
-   * @throws WeirException BAD_REQUEST for a lifetime or label that there cannot be,
-   *     PERMISSION_DENIED for somebody else's token unless the caller is an administrator,
-   *     RESOURCE_NOT_FOUND without such a user
+   * @throws WeirException BAD_REQUEST for an invalid lifetime or label, PERMISSION_DENIED if a
+   *     non-administrator specifies another user, RESOURCE_NOT_FOUND if the user does not exist
    */
   public NewTokenAnswer create(Caller caller, @Nullable TokenRequest request) {
     if (request == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The request has no body.",
-          "Send {} for a token of your own that lasts 30 days.");
+          "Send {} to create a token for yourself that is valid for 30 days.");
     }
     String user = request.user() == null ? caller.principal() : request.user();
     if (!user.equals(caller.principal()) && !caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Tokens for others are for administrators.",
-          "Leave 'user' out for a token of your own, or ask an administrator of the tenant '"
+          "Only administrators can create tokens for other users.",
+          "Omit 'user' to create a token for yourself, or ask an administrator of the "
+              + "tenant '"
               + caller.tenant()
               + "'.");
     }
@@ -95,7 +95,7 @@ public final class TokenService {
         throw new WeirException(
             e.code(),
             "There is no user '" + message.getPrincipal() + "'.",
-            "SHOW USERS lists them, CREATE USER makes one.",
+            "List users with SHOW USERS, or create one with CREATE USER.",
             e);
       }
       throw e;
@@ -107,13 +107,16 @@ public final class TokenService {
     if (seconds < 1 || seconds > LIFETIME_MAX.toSeconds()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'lifetimeSeconds' is " + seconds + ".",
-          "Give 1 to " + LIFETIME_MAX.toSeconds() + " seconds, which are ten years.");
+          "'lifetimeSeconds' is out of range: " + seconds + ".",
+          "Specify 1 to " + LIFETIME_MAX.toSeconds() + " seconds (ten years).");
     }
     return seconds;
   }
 
-  /** The tokens that the caller may revoke, by user and the newest first, expired ones included. */
+  /**
+   * Lists the tokens that the caller may revoke, including expired ones, sorted by user and then
+   * newest first.
+   */
   public List<TokenAnswer> list(Caller caller) {
     return visible(caller)
         .map(TokenService::answer)
@@ -125,10 +128,10 @@ public final class TokenService {
   }
 
   /**
-   * Revokes a token, that of the request included, and the tokens that were created with it.
+   * Revokes a token, which may be the current request's, and all tokens created with it.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND without such a token, or when it is somebody else's
-   *     and the caller is no administrator
+   * @throws WeirException RESOURCE_NOT_FOUND if the token does not exist, or belongs to another
+   *     user and the caller is not an administrator
    */
   public void revoke(Caller caller, String id) {
     TokenInfo token =
@@ -169,7 +172,7 @@ public final class TokenService {
   private static WeirException notFound(String id) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
-        "There is no token of id '" + id + "'.",
-        "GET /api/v1/tokens lists them.");
+        "There is no token with ID '" + id + "'.",
+        "List the tokens with GET /api/v1/tokens.");
   }
 }

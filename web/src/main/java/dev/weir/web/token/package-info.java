@@ -1,4 +1,4 @@
-/** Tokens: who may make, list and revoke which. */
+/** Creation, listing and revocation of API tokens. */
 @NullMarked
 package dev.weir.web.token;
 

@@ -3,14 +3,15 @@ package dev.weir.web.ui;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of the app as it is sent.
+ * A static file of the web UI, ready to serve.
  *
- * @param bytes perhaps compressed
- * @param contentType with the charset of texts
- * @param encoding {@code br} or {@code gzip}; null: as it is
- * @param entityTag quoted, of these very bytes
- * @param immutable its name changes with its content, so a browser may keep it for ever
- * @param page it is the page that every route of the app answers with
+ * @param bytes the content, possibly compressed
+ * @param contentType the media type, with a charset for text
+ * @param encoding {@code br}, {@code gzip}, or null if uncompressed
+ * @param entityTag the quoted ETag of these exact bytes
+ * @param immutable whether the name contains a content hash, so that browsers may cache the file
+ *     indefinitely
+ * @param page whether this is the index page served for all client-side routes
  */
 public record UiFile(
     byte[] bytes,

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of the app, read from the class path once and kept. Beside {@code x.js} there may be
- * {@code x.js.br} and {@code x.js.gz}, made by the build, which are preferred. A path that is no
- * file is a route of the app and answers with its page. Thread-safe.
+ * Loads and caches the web UI's static files from the class path. Precompressed variants such as
+ * {@code x.js.br} and {@code x.js.gz} are preferred if present. A path that is not a file is
+ * treated as a client-side route and gets the index page. Thread-safe.
  */
 public final class UiFiles {
   private static final String PAGE = "/index.html";
@@ -47,7 +47,9 @@ public final class UiFiles {
       Caffeine.newBuilder().maximumSize(FILES_MAX).build();
 
   /**
-   * @param folder of the class path, no slash at the end
+   * Creates the loader.
+   *
+   * @param folder class path directory, without a trailing slash
    */
   public UiFiles(ClassLoader loader, String folder) {
     this.loader = loader;
@@ -57,12 +59,13 @@ public final class UiFiles {
   private record Variant(String encoding, String suffix) {}
 
   /**
-   * What a GET of {@code path} answers.
+   * Finds the file to serve for a GET request.
    *
-   * @param path normalised, begins with a slash
-   * @param acceptEncoding the header; empty when there is none
-   * @param wantsPage the browser navigates, so anything but a file is a route
-   * @return none when it is neither file nor route, or the app is not packaged
+   * @param path normalized path, starting with a slash
+   * @param acceptEncoding the Accept-Encoding header; empty if absent
+   * @param wantsPage whether this is a browser navigation, for which any path that is not a file is
+   *     a route
+   * @return empty if the path is neither a file nor a route, or the UI is not packaged
    */
   public Optional<UiFile> find(String path, String acceptEncoding, boolean wantsPage) {
     Optional<UiFile> file = path.equals("/") ? Optional.empty() : load(path, acceptEncoding);
@@ -121,7 +124,7 @@ public final class UiFiles {
     }
   }
 
-  /** Whether the header names the encoding without refusing it by {@code q=0}. */
+  /** Returns whether the header lists the encoding with a quality other than {@code q=0}. */
   private static boolean accepts(String header, String encoding) {
     for (String part : header.split(",", -1)) {
       String[] pieces = part.strip().split(";", 2);
@@ -137,7 +140,7 @@ public final class UiFiles {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
       return '"' + HexFormat.of().formatHex(digest, 0, 12) + '"';
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 }

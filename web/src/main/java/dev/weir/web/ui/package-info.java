@@ -1,4 +1,4 @@
-/** The files of the browser's app. */
+/** Static files of the web UI. */
 @NullMarked
 package dev.weir.web.ui;
 

@@ -30,8 +30,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Runs a query and keeps its whole result as one file. The rows go from the gateway to the file as
- * they come; memory does not grow with them. An export that is cut off is begun anew. Thread-safe.
+ * Runs an export job, storing the complete result of a query as one file. Rows are streamed from
+ * the gateway to the file with constant memory. An interrupted export restarts from the beginning.
+ * Thread-safe.
  */
 public final class ExportRunner implements JobHandler {
   private static final ObjectMapper JSON = JsonMappers.LENIENT_LONGS;
@@ -63,10 +64,10 @@ public final class ExportRunner implements JobHandler {
       if (status.stats().truncated()) {
         throw new WeirException(
             ErrorCode.RESULT_TOO_LARGE,
-            "The result was cut at the limit of rows, and a file with a part of it would mislead.",
-            "Export it in parts, with a WHERE for each.");
+            "The result exceeds the row limit, so the exported file would be incomplete.",
+            "Split the export into several queries with WHERE clauses.");
       }
-      run.progress(-1, "writes %,d rows".formatted(status.stats().rowsReturned()));
+      run.progress(-1, "writing %,d rows".formatted(status.stats().rowsReturned()));
       long bytes = keep(job.id(), outcome.query(), export.format());
       ObjectNode result =
           JSON.valueToTree(
@@ -78,9 +79,10 @@ public final class ExportRunner implements JobHandler {
                   job.createdEpochMillis() + KeptResults.KEPT.toMillis()));
       return result.set(ExportedFile.ACCESS_FIELD, JSON.valueToTree(status.access())).toString();
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored export is not JSON", e);
+      throw new IllegalStateException(
+          "the stored arguments of an export job are not valid JSON", e);
     } catch (IOException e) {
-      throw StorageFailures.toWeirException("writing the file", e);
+      throw StorageFailures.toWeirException("writing the export file", e);
     }
   }
 

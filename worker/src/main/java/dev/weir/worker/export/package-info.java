@@ -1,4 +1,4 @@
-/** Files of whole results. */
+/** Export jobs, which write complete query results to files. */
 @NullMarked
 package dev.weir.worker.export;
 

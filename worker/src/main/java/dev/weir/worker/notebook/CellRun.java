@@ -17,8 +17,8 @@ import dev.weir.queue.NotebookNews;
 import dev.weir.worker.run.JobRun;
 
 /**
- * An attempt at a job that runs a cell of a notebook. Everybody who has the notebook open sees how
- * far it is, and then its first rows. For one thread.
+ * Wraps an attempt of a job that runs a notebook cell. Publishes its progress, and then its first
+ * rows, to users who have the notebook open. Not thread-safe.
  */
 public final class CellRun implements JobRun, AutoCloseable {
   private final JobRun run;
@@ -50,7 +50,7 @@ public final class CellRun implements JobRun, AutoCloseable {
   @Override
   public void progress(double percent, String message) {
     run.progress(percent, message);
-    // The message counts rows, which other readers of the notebook may not see.
+    // Omit the message: it contains row counts, which other readers of the notebook may not see.
     tell(QueryState.RUNNING, percent, "");
   }
 
@@ -69,7 +69,7 @@ public final class CellRun implements JobRun, AutoCloseable {
     run.checkpoint(text);
   }
 
-  /** Keeps the first rows with the notebook, when that is still there. */
+  /** Stores the first rows with the notebook, unless the notebook has been deleted. */
   public void keep(QueryStatus status, QueryHandle query) {
     ContentKey key = new ContentKey(job().tenant(), ContentKind.NOTEBOOK, cell.notebook());
     if (contents.findVersion(key).isPresent()) {
@@ -105,7 +105,7 @@ public final class CellRun implements JobRun, AutoCloseable {
             null));
   }
 
-  /** Says that it is over, here at least: what may pass is tried again. */
+  /** Publishes the end of this attempt. The job may still be retried after a transient failure. */
   @Override
   public void close() {
     tell(end, end == QueryState.SUCCEEDED ? 100 : -1, "");

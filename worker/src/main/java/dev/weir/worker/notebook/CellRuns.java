@@ -8,7 +8,7 @@ import dev.weir.queue.NotebookNews;
 import dev.weir.queue.Topics;
 import dev.weir.worker.run.JobRun;
 
-/** Shows jobs that run cells of notebooks on the pages of those. Thread-safe. */
+/** Publishes the progress of background cell jobs to their notebooks' open pages. Thread-safe. */
 public final class CellRuns {
   private final ContentRepository contents;
   private final NotebookResultRepository results;
@@ -20,7 +20,7 @@ public final class CellRuns {
     this.news = new NotebookNews(topics);
   }
 
-  /** The same job, of which the pages hear until it is closed. */
+  /** Wraps a job run so that its progress is published until the wrapper is closed. */
   public CellRun show(JobRun run, BackgroundQuery.Cell cell) {
     return new CellRun(run, cell, contents, results, news);
   }

@@ -38,13 +38,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the query cells of a notebook from top to bottom as its author, and keeps their results for
- * the page. One that fails does not stop the others. Thread-safe.
+ * Runs a notebook's query cells in order with its author's privileges, and stores their results for
+ * the notebook page. A failed cell does not stop later cells. Thread-safe.
  */
 public final class NotebookRunner implements JobHandler {
   private static final String BEGUN = "begun";
 
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final ContentRepository contents;
@@ -132,7 +132,10 @@ public final class NotebookRunner implements JobHandler {
     return "{\"cells\":" + cells.size() + "}";
   }
 
-  /** A refusal is stored as a failed run, so that the notebook's page shows why it has stopped. */
+  /**
+   * Resolves the author. A permission denial is stored as a failed run, so that the notebook page
+   * shows why runs have stopped.
+   */
   private Caller author(JobRun run, StoredContent notebook) {
     try {
       return owners.load(run, notebook.summary(), null);
@@ -156,7 +159,7 @@ public final class NotebookRunner implements JobHandler {
     }
   }
 
-  /** Cells that somebody has written a statement into. */
+  /** Returns the cells that contain SQL. */
   private static List<Cell> queries(NotebookSpec spec) {
     return spec.cells().stream()
         .filter(cell -> cell.sql() != null && !cell.sql().isBlank())
@@ -167,7 +170,7 @@ public final class NotebookRunner implements JobHandler {
     return new Origin(Origin.Kind.NOTEBOOK, name, cell.name());
   }
 
-  /** Its end; the query is stopped when the job is. */
+  /** Waits for the query to finish, cancelling it if the job is interrupted. */
   private static QueryStatus await(QueryHandle query) throws InterruptedException {
     try {
       return query.await();
@@ -177,7 +180,10 @@ public final class NotebookRunner implements JobHandler {
     }
   }
 
-  /** An attempt before got as far as nobody knows: what it changed must not be changed twice. */
+  /**
+   * Fails unless every cell is safe to rerun, because it is unknown how far the previous attempt
+   * got.
+   */
   private void requireRepeatable(NotebookSpec spec, Caller author, String name) {
     Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
     for (Cell cell : queries(spec)) {
@@ -185,10 +191,11 @@ public final class NotebookRunner implements JobHandler {
       if (!Repeatable.is(gateway, statement.request(author, spec, origin(name, cell)))) {
         throw new WeirException(
             ErrorCode.COMMIT_STATE_UNKNOWN,
-            "The run was cut off, and whether the cell \""
+            "The run was interrupted, and it is unknown whether cell \""
                 + cell.name()
-                + "\" has changed data is not known.",
-            "Look at the data; the notebook runs again at its next time.");
+                + "\" modified data.",
+            "Check the affected tables. The notebook runs again at its next scheduled "
+                + "time or trigger.");
       }
     }
   }
@@ -203,14 +210,14 @@ public final class NotebookRunner implements JobHandler {
 
   private static WeirException gone(Job job) {
     return new WeirException(
-        ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "There is nothing to do.");
+        ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "No action is required.");
   }
 
   private static JsonNode read(String json) {
     try {
       return JSON.readTree(json);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored text is not JSON", e);
+      throw new IllegalStateException("the stored job arguments or notebook are not valid JSON", e);
     }
   }
 
@@ -218,7 +225,7 @@ public final class NotebookRunner implements JobHandler {
     try {
       return JSON.treeToValue(resource.path("spec"), NotebookSpec.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored notebook cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored notebook", e);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Runs notebooks. */
+/** Jobs that run notebooks and individual cells. */
 @NullMarked
 package dev.weir.worker.notebook;
 

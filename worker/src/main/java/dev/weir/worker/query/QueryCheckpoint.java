@@ -5,16 +5,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a background statement as the next attempt of its job needs it.
+ * The progress of a background statement, saved for the job's next attempt.
  *
- * @param queryId of the last execution; null if the attempt ended before it had one
- * @param since when the statement was first submitted with a write id; null if an older version
+ * @param queryId ID of the last execution; null if the attempt ended before one started
+ * @param since when the statement was first submitted with a write ID; null if an older version
  *     submitted it without one
  */
 record QueryCheckpoint(@Nullable String queryId, @Nullable Instant since) {
   private static final String NO_QUERY = "begun";
 
-  /** Maintenance retains every snapshot, and with it the write id, for at least this long. */
+  /** Table maintenance retains every snapshot, and with it the write ID, for at least this long. */
   private static final Duration WRITE_ID_LIFETIME = Duration.ofHours(24);
 
   static @Nullable QueryCheckpoint parse(@Nullable String stored) {
@@ -31,7 +31,7 @@ record QueryCheckpoint(@Nullable String queryId, @Nullable Instant since) {
     return (queryId == null ? NO_QUERY : queryId) + (since == null ? "" : "@" + since);
   }
 
-  /** Whether the table would still show a commit of an earlier execution. */
+  /** Returns whether a commit by an earlier execution would still be detected by its write ID. */
   boolean isDeduplicatedAt(Instant now) {
     return since != null && now.isBefore(since.plus(WRITE_ID_LIFETIME));
   }

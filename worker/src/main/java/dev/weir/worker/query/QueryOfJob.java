@@ -17,13 +17,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The query that a job is about: from what is stored of it to its end. */
+/** Builds, awaits and checks the query of a background job. */
 public final class QueryOfJob {
   private static final Duration TOLD_EVERY = Duration.ofSeconds(1);
 
   private QueryOfJob() {}
 
-  /** What the gateway is asked, with the rights of the job's owner. */
+  /** Builds the gateway request, which runs with the privileges of the job's owner. */
   public static QueryRequest request(BackgroundQuery query, Caller owner, Job job) {
     return new QueryRequest(
             owner,
@@ -47,7 +47,7 @@ public final class QueryOfJob {
   /**
    * Returns the final status if the query succeeded.
    *
-   * @throws WeirException its failure
+   * @throws WeirException the query's failure otherwise
    */
   public static QueryStatus requireSuccess(QueryStatus status, JobRun run) {
     if (status.access() != null) {
@@ -62,7 +62,10 @@ public final class QueryOfJob {
     return status;
   }
 
-  /** Waits for the final status. The query is stopped only when the job is cancelled. */
+  /**
+   * Waits for the final status while reporting progress. An interrupt cancels the query only if the
+   * job was cancelled.
+   */
   public static QueryStatus await(QueryHandle query, JobRun run) throws InterruptedException {
     try {
       while (true) {

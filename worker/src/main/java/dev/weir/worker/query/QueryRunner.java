@@ -27,12 +27,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a query for which nobody waits, and keeps its result. A worker that takes the job over finds
- * the query where it runs; when it is gone, it is submitted again if that cannot apply a change
- * twice. Thread-safe.
+ * Runs a background query and stores its result. A worker that takes over the job reattaches to the
+ * running query. If the query no longer exists, it is resubmitted only if that cannot apply a
+ * change twice. Thread-safe.
  */
 public final class QueryRunner implements JobHandler {
-  /** Ends of a query by which nothing was changed, and that another run may not meet. */
+  /** Errors that leave data unchanged and may not recur on resubmission. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(ErrorCode.UNAVAILABLE.name(), ErrorCode.CANCELLED.name());
 
@@ -44,7 +44,9 @@ public final class QueryRunner implements JobHandler {
   private final CellRuns cells;
 
   /**
-   * @param cells shows those jobs that run cells of notebooks
+   * Creates the runner.
+   *
+   * @param cells publishes the progress of jobs that run notebook cells
    */
   public QueryRunner(
       QueryGateway gateway, Owners owners, Supplier<KeptResults> results, CellRuns cells) {
@@ -71,7 +73,9 @@ public final class QueryRunner implements JobHandler {
   }
 
   /**
-   * @param keeper is given the result when it is in the object store
+   * Runs the query and stores its result.
+   *
+   * @param keeper called after the result is written to the object store
    */
   private String run(JobRun run, BackgroundQuery asked, BiConsumer<QueryStatus, QueryHandle> keeper)
       throws InterruptedException {
@@ -84,7 +88,8 @@ public final class QueryRunner implements JobHandler {
     if (running == null) {
       run.checkpoint(begun.format());
     }
-    // An execution that an older worker submitted has no write id, so a second would not see it.
+    // An execution submitted by an older worker has no write ID, so a resubmission could not detect
+    // its commit.
     boolean deduplicated = running == null || begun.isDeduplicatedAt(now);
     ResumableQuery.Outcome outcome =
         new ResumableQuery(gateway, deduplicated ? request : request.withWriteId(null))
@@ -98,7 +103,7 @@ public final class QueryRunner implements JobHandler {
                 });
     QueryHandle query = outcome.query();
     QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
-    run.progress(100, "keeps the result");
+    run.progress(100, "storing the result");
     try {
       KeptResults kept = results.get();
       kept.write(job.id(), status.stats().rowsReturned(), query);
@@ -106,9 +111,9 @@ public final class QueryRunner implements JobHandler {
       keeper.accept(status, query);
       return JSON.writeValueAsString(status);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a status cannot be written", e);
+      throw new IllegalStateException("failed to serialize the query status", e);
     } catch (IOException e) {
-      throw StorageFailures.toWeirException("keeping the result", e);
+      throw StorageFailures.toWeirException("storing the result", e);
     }
   }
 
@@ -117,16 +122,16 @@ public final class QueryRunner implements JobHandler {
     try {
       run.checkpoint(new QueryCheckpoint(query.id(), begun.since()).format());
     } catch (InterruptedException | WeirException e) {
-      // No other attempt could find the query and stop it.
+      // Without the checkpoint, no later attempt could find and cancel the query.
       query.cancel();
       throw e;
     }
   }
 
   /**
-   * The query of an earlier attempt if it is still running; null if it may be submitted again.
+   * Returns an earlier attempt's query if it is still running, or null if it is safe to resubmit.
    *
-   * @throws WeirException COMMIT_STATE_UNKNOWN when it may have changed data
+   * @throws WeirException COMMIT_STATE_UNKNOWN if the query may have modified data
    */
   private @Nullable QueryHandle findRunning(
       QueryCheckpoint previous, QueryRequest request, Instant now) {
@@ -149,7 +154,7 @@ public final class QueryRunner implements JobHandler {
     try {
       return JSON.readValue(arguments, BackgroundQuery.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored query is not JSON", e);
+      throw new IllegalStateException("a stored background query is not valid JSON", e);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Runs queries for which nobody waits. */
+/** Background query jobs. */
 @NullMarked
 package dev.weir.worker.query;
 

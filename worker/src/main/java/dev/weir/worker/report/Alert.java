@@ -24,13 +24,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a condition.
+ * The result of evaluating a report's alert condition.
  *
- * @param holds whether the value of any row is out of bounds
- * @param text the same for people, {@code 0.34, above 0.3}
+ * @param holds whether the condition is true for any row
+ * @param text human-readable description, such as {@code 0.34, above 0.3}
  */
 record Alert(boolean holds, String text) {
-  /** Rows that the query of a condition may return. */
+  /** Maximum number of rows that a condition's query may return. */
   static final int ROWS_MAX = 100_000;
 
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -39,9 +39,10 @@ record Alert(boolean holds, String text) {
       Pattern.compile("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]+\\)");
 
   /**
-   * Checks the result of the condition's query.
+   * Evaluates the result of the condition's query.
    *
-   * @throws WeirException RESULT_TOO_LARGE when it is truncated, so that rows would go unchecked
+   * @throws WeirException RESULT_TOO_LARGE if it is truncated, because some rows would not be
+   *     checked
    */
   static Alert of(AlertCondition condition, QueryHandle result) {
     QueryStatus status = result.status();
@@ -50,7 +51,7 @@ record Alert(boolean holds, String text) {
           ErrorCode.RESULT_TOO_LARGE,
           String.format(
               Locale.ROOT,
-              "The condition's query returns more than %,d rows, the most that are checked.",
+              "The condition's query exceeds the limit of %,d rows.",
               status.stats().rowsReturned()),
           "Aggregate in the query, for example with max() or min().");
     }
@@ -64,10 +65,10 @@ record Alert(boolean holds, String text) {
   }
 
   /**
-   * Compares the numeric column of every row. NULL is skipped.
+   * Compares the numeric column of every row with the threshold, skipping NULLs.
    *
-   * @param rows JSON
-   * @throws WeirException TYPE_MISMATCH when a value is no number, or several columns are numeric
+   * @param rows the rows as JSON
+   * @throws WeirException TYPE_MISMATCH if a value is not a number or several columns are numeric
    */
   static Alert of(AlertCondition condition, List<ResultColumn> columns, String rows) {
     int column = valueColumn(columns);
@@ -75,7 +76,7 @@ record Alert(boolean holds, String text) {
     try {
       all = JSON.readTree(rows);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("rows are not JSON", e);
+      throw new IllegalStateException("the condition's rows are not valid JSON", e);
     }
     Alert shown = null;
     int shownRow = 0;
@@ -93,9 +94,9 @@ record Alert(boolean holds, String text) {
       holding += alert.holds() ? 1 : 0;
     }
     if (shown == null) {
-      return new Alert(false, "no figure");
+      return new Alert(false, "no value");
     }
-    // Other columns are not quoted: recipients need not have the privilege to read them.
+    // Do not include other columns, which recipients may not be authorized to read.
     return all.size() == 1
         ? shown
         : new Alert(
@@ -109,7 +110,10 @@ record Alert(boolean holds, String text) {
                 shown.text()));
   }
 
-  /** The only numeric column; without one the first, which may have numbers as text. */
+  /**
+   * Returns the index of the only numeric column, or else the first column, which may hold numeric
+   * strings.
+   */
   private static int valueColumn(List<ResultColumn> columns) {
     List<Integer> numeric =
         IntStream.range(0, columns.size())
@@ -140,14 +144,16 @@ record Alert(boolean holds, String text) {
       default ->
           throw new WeirException(
               ErrorCode.TYPE_MISMATCH,
-              "The condition's query returns \"%s\"%s, which is no number."
+              "The condition's query returns \"%s\"%s, which is not a number."
                   .formatted(cell.asText(), where),
-              "Let it return a number, or NULL for a row that is not to be checked.");
+              "Return a number, or NULL for rows that should be skipped.");
     };
   }
 
   /**
-   * @param order of the value relative to the threshold, as {@code compareTo} returns it
+   * Evaluates and describes one comparison.
+   *
+   * @param order the value compared with the threshold, as returned by {@code compareTo}
    */
   private static Alert describe(AlertCondition condition, String text, int order) {
     String than = BigDecimal.valueOf(condition.threshold()).stripTrailingZeros().toPlainString();
@@ -163,7 +169,9 @@ record Alert(boolean holds, String text) {
     };
   }
 
-  /** With four digits where that does not hide on which side of the threshold it is. */
+  /**
+   * Rounds the value to four digits, unless that would change its comparison with the threshold.
+   */
   private static BigDecimal shortened(BigDecimal figure, BigDecimal threshold) {
     int whole = figure.precision() - figure.scale();
     int decimals = Math.max(0, DIGITS - whole);

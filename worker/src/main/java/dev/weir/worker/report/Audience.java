@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines whose rows a mail address receives in one run of a report. A user receives the rows
- * that both the user and the author may read; an external address receives the author's rows.
+ * Determines whose privileges apply to each email recipient in one report run. A user receives the
+ * rows that both they and the author may read. An external address receives the author's rows.
  */
 final class Audience {
   private final Caller author;
@@ -37,11 +37,11 @@ final class Audience {
   }
 
   /**
-   * The caller whose rows an address receives.
+   * Returns the caller whose privileges determine the rows for an address.
    *
    * @param address null for a webhook or bucket
-   * @throws WeirException PERMISSION_DENIED for a former user or a role member without a user, who
-   *     must not gain the author's rows by losing permissions
+   * @throws WeirException PERMISSION_DENIED for a deleted user or a role member without a user
+   *     account, who must not gain the author's rows by losing privileges
    */
   Caller reader(@Nullable String address) {
     if (isExternal(address)) {
@@ -53,13 +53,16 @@ final class Audience {
           ErrorCode.PERMISSION_DENIED,
           "The recipient "
               + address
-              + " is a former user or a role member without a user, and may read nothing.",
+              + " is a former user or a role member without a user account, and may not read "
+              + "any data.",
           "Remove the address from the report, or create the user and grant it a role.");
     }
     return user.limitedBy(author);
   }
 
-  /** Whether an address may receive a text that was produced with the author's permissions. */
+  /**
+   * Returns whether an address may receive text that was produced with the author's permissions.
+   */
   boolean maySee(@Nullable String address, @Nullable OutputAccess access) {
     if (isExternal(address)) {
       return true;

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the next attempt at a report has to know: the moment that it shows, so that nobody gets
- * other numbers, and who has it already. For one thread.
+ * The checkpoint of a report run: its data timestamp, so that retries send the same numbers, and
+ * the completed deliveries. Not thread-safe.
  */
 final class Delivered {
   private static final String SEPARATOR = " ";
@@ -23,8 +23,10 @@ final class Delivered {
   }
 
   /**
-   * @param checkpoint of the attempt before; null: this is the first one
-   * @param now the moment that a first attempt shows
+   * Restores the checkpoint.
+   *
+   * @param checkpoint the previous attempt's checkpoint; null on the first attempt
+   * @param now the data timestamp to use on the first attempt
    */
   static Delivered read(@Nullable String checkpoint, Instant now) {
     if (checkpoint == null) {

@@ -7,15 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message to one address.
+ * One message to one destination.
  *
- * @param key tells it from the others of the report
- * @param recipient that it belongs to
- * @param address of a mail; null: none
+ * @param key unique among the report's deliveries
+ * @param recipient the recipient entry from which the delivery derives
+ * @param address the email address; null for a webhook or bucket
  */
 record Delivery(String key, Recipient recipient, @Nullable String address) {
 
-  /** One delivery for each address, webhook and bucket of a report. */
+  /** Returns one delivery for each email address, webhook and bucket of a report. */
   static List<Delivery> of(List<Recipient> recipients) {
     List<Delivery> all = new ArrayList<>();
     for (int i = 0; i < recipients.size(); i++) {

@@ -11,19 +11,20 @@ import java.util.Optional;
 
 /**
  * The retry policy for deliveries that fail temporarily. The delay doubles from 5 s to 15 minutes,
- * and retries span at least an hour, which outlasts greylisting (commonly 5 minutes). Pure.
+ * and retries span at least an hour, which outlasts greylisting (commonly 5 minutes). Pure
+ * functions.
  */
 final class DeliveryRetries {
   private static final Duration DELAY_MIN = Duration.ofSeconds(5);
   private static final Duration DELAY_MAX = Duration.ofMinutes(15);
   private static final Duration WINDOW = Duration.ofHours(1);
 
-  /** A service that asks for a longer pause gets no further attempt. */
+  /** A delivery is not retried if the service requests a longer delay. */
   private static final Duration RETRY_AFTER_MAX = Duration.ofHours(6);
 
   private DeliveryRetries() {}
 
-  /** The cause of a failure whose service has said how long to wait. */
+  /** Attached as the cause of a failure whose response included Retry-After. */
   static final class RetryAfter extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -36,11 +37,11 @@ final class DeliveryRetries {
   }
 
   /**
-   * Decides whether and when the run continues.
+   * Decides whether and when to retry the run.
    *
-   * @param summary the error that the job shows
-   * @param temporary the deliveries' temporary failures
-   * @param began when the first attempt began
+   * @param summary the error to show on the job
+   * @param temporary the temporary delivery failures
+   * @param began start time of the first attempt
    */
   static RetryDecision decide(
       WeirException summary, List<WeirException> temporary, Instant began, Instant now) {
@@ -49,7 +50,7 @@ final class DeliveryRetries {
       return RetryDecision.never(
           new WeirException(
               summary.code(),
-              summary.getMessage() + " Delivery was given up.",
+              summary.getMessage() + " Delivery will not be retried.",
               "Check the recipient's server, then send the report again.",
               summary));
     }
@@ -59,11 +60,12 @@ final class DeliveryRetries {
         new WeirException(
             summary.code(),
             summary.getMessage() + " The next attempt is at " + next + ".",
-            "Wait: delivery is retried for an hour, to the remaining recipients only.",
+            "No action is required. Delivery to the remaining recipients is retried for"
+                + " an hour.",
             summary));
   }
 
-  /** The longest Retry-After among the failures; zero if there is none. */
+  /** Returns the longest Retry-After among the failures, or zero if there is none. */
   static Duration requested(List<WeirException> failures) {
     return failures.stream()
         .map(
@@ -72,7 +74,7 @@ final class DeliveryRetries {
         .orElse(Duration.ZERO);
   }
 
-  /** The time until the next attempt; empty if there is none. */
+  /** Returns the delay until the next attempt, or empty to give up. */
   static Optional<Duration> findDelay(Duration elapsed, Duration requested) {
     if (elapsed.compareTo(WINDOW) >= 0 || requested.compareTo(RETRY_AFTER_MAX) > 0) {
       return Optional.empty();

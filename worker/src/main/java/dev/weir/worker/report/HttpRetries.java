@@ -20,7 +20,7 @@ final class HttpRetries {
     return status >= 500 || status == TOO_MANY_REQUESTS || status == REQUEST_TIMEOUT;
   }
 
-  /** The header as seconds or as a date; null if it is absent or malformed. */
+  /** Parses Retry-After as seconds or as a date. Returns null if it is absent or malformed. */
   static DeliveryRetries.@Nullable RetryAfter findRetryAfter(Response response) {
     String value = response.header(RETRY_AFTER);
     if (value != null && SECONDS.matcher(value).matches()) {

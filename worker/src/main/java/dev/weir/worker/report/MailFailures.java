@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
-/** Classifies SMTP failures by their reply codes (RFC 5321, 3463 and 4954). Pure. */
+/** Classifies SMTP failures by their reply codes (RFC 5321, 3463 and 4954). Pure functions. */
 final class MailFailures {
   private static final String SMALLER =
       "Show fewer rows or charts, send the report to a bucket, or raise the server's limit"
           + " (message_size_limit in Postfix).";
-  private static final String RETRIED = "It is retried.";
+  private static final String RETRIED = "Delivery is retried automatically.";
   private static final int AUTHENTICATION_REQUIRED = 530;
   private static final int STORAGE_EXCEEDED = 552;
   private static final Pattern TOO_BIG = Pattern.compile("5\\d\\d[ -]5\\.(3\\.4|2\\.3)\\b");
@@ -23,13 +23,14 @@ final class MailFailures {
 
   private MailFailures() {}
 
-  /** The server has announced a limit that the message exceeds. */
+  /** Creates the error for a message that exceeds the server's advertised size limit. */
   static WeirException tooLarge(String host, long bytes, long bytesMax) {
     return new WeirException(
         ErrorCode.RESULT_TOO_LARGE,
         String.format(
             Locale.ROOT,
-            "The mail is too large: it has %,d bytes, and the mail server %s accepts %,d.",
+            "The email is too large: it has %,d bytes, but the mail server %s accepts "
+                + "at most %,d.",
             bytes,
             host,
             bytesMax),
@@ -37,9 +38,9 @@ final class MailFailures {
   }
 
   /**
-   * A failed login.
+   * Classifies a failed login.
    *
-   * @param code of the server's last reply; negative if it closed the connection
+   * @param code the server's last reply code; negative if it closed the connection
    * @param oauth whether an access token was sent instead of a password
    */
   static WeirException ofLogin(
@@ -51,12 +52,12 @@ final class MailFailures {
               : "the connection was lost";
       return new WeirException(
           ErrorCode.UNAVAILABLE,
-          "The mail server " + host + " cannot authenticate now: " + reason,
+          "Authentication with the mail server " + host + " failed temporarily: " + reason,
           RETRIED,
           failure);
     }
     if (code / 100 == 2) {
-      // The last reply is that to EHLO: no AUTH command was sent.
+      // The last reply was to EHLO, so no AUTH command was sent.
       return new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The mail server " + host + " does not offer " + (oauth ? "XOAUTH2." : "password login."),
@@ -69,7 +70,7 @@ final class MailFailures {
         ErrorCode.INVALID_CONFIGURATION,
         "The mail server "
             + host
-            + " refuses the name or the "
+            + " rejected the user name or "
             + (oauth ? "access token" : "password")
             + " (reply "
             + code
@@ -81,7 +82,10 @@ final class MailFailures {
         failure);
   }
 
-  /** Any other failure. Without a reply code it is a connection problem, and so temporary. */
+  /**
+   * Classifies any other failure. One without a reply code is a connection problem and therefore
+   * temporary.
+   */
   static WeirException of(String host, String to, MessagingException failure) {
     for (Exception e = failure; e instanceof MessagingException one; e = one.getNextException()) {
       if (one instanceof SMTPAddressFailedException address) {
@@ -93,7 +97,7 @@ final class MailFailures {
     }
     return new WeirException(
         ErrorCode.UNAVAILABLE,
-        "The mail server " + host + " does not take the mail: " + reason(failure),
+        "Could not send email through the mail server " + host + ": " + reason(failure),
         RETRIED,
         failure);
   }
@@ -104,7 +108,7 @@ final class MailFailures {
     if (code / 100 != 5) {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
-          "The mail server does not take mails to " + to + " now: " + reply,
+          "The mail server temporarily rejected the email to " + to + ": " + reply,
           RETRIED,
           failure);
     }
@@ -118,7 +122,7 @@ final class MailFailures {
     if (code == STORAGE_EXCEEDED || TOO_BIG.matcher(reply).lookingAt()) {
       return new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
-          "The mail is too large for the mail server " + host + ": " + reply,
+          "The email is too large for the mail server " + host + ": " + reply,
           SMALLER,
           failure);
     }
@@ -126,12 +130,12 @@ final class MailFailures {
       return new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The mail server " + host + " requires a login or TLS: " + reply,
-          "Add credentials to the secret \"mail\", and leave TLS on.",
+          "Add credentials to the secret \"mail\", and keep TLS enabled.",
           failure);
     }
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "The mail server refuses " + (ofRecipient ? "" : "the mail to ") + to + ": " + reply,
+        "The mail server rejected " + (ofRecipient ? "" : "the email to ") + to + ": " + reply,
         ofRecipient ? "Check the address." : "Check the sender address and the server's policy.",
         failure);
   }
