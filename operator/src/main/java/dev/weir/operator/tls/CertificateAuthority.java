@@ -32,23 +32,21 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * Signs certificates. Keys are on P-256, signatures are ECDSA with SHA-256. Pure but for chance.
- */
+/** A CA that signs certificates, using P-256 keys and ECDSA with SHA-256. Performs no I/O. */
 public final class CertificateAuthority {
-  /** A clock that is behind by less than that takes a new certificate for a good one. */
+  /** Certificates are backdated by this much, so that peers with a slow clock accept them. */
   static final Duration LEEWAY = Duration.ofMinutes(5);
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final Credential self;
 
-  /** The one whose certificate and key these are. */
+  /** Creates a CA from an existing certificate and key. */
   public CertificateAuthority(Credential self) {
     this.self = self;
   }
 
-  /** A new one with a new key, that signs no other authorities. */
+  /** Creates a CA with a new key. It cannot sign intermediate CAs. */
   public static CertificateAuthority create(String name, Instant now, Duration lifetime) {
     try {
       KeyPair keys = newKeyPair();
@@ -71,21 +69,21 @@ public final class CertificateAuthority {
       return new CertificateAuthority(
           new Credential(sign(builder, keys.getPrivate()), keys.getPrivate()));
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-      throw new IllegalStateException("this JVM cannot make certificates", e);
+      throw new IllegalStateException("this JVM cannot create certificates", e);
     }
   }
 
-  /** Its own certificate and key. */
+  /** Returns the CA's own certificate and key. */
   public Credential self() {
     return self;
   }
 
-  /** When it was made. */
+  /** Returns the time at which the CA was created. */
   public Instant createdAt() {
     return self.certificate().getNotBefore().toInstant().plus(LEEWAY);
   }
 
-  /** A certificate with a new key. */
+  /** Issues a certificate with a new key. */
   public Credential issue(CertificateRequest request, Instant now) {
     try {
       KeyPair keys = newKeyPair();
@@ -144,7 +142,7 @@ public final class CertificateAuthority {
     };
   }
 
-  /** Nothing in a name is taken for more than a name. */
+  /** Builds the name with a builder, so that special characters are not parsed as DN syntax. */
   private static X500Name named(String name) {
     return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
   }

@@ -4,28 +4,27 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * What a certificate shall be good for.
+ * The parameters of a certificate to issue.
  *
- * @param name of its holder, for people
- * @param usage at which end of a connection
- * @param dnsNames under which it is reached
- * @param addresses under which it is reached, IPv4 or IPv6
- * @param lifetime from now; it ends with its authority at the latest
+ * @param name the holder's human-readable name
+ * @param usage whether the holder is a server, a client or both
+ * @param dnsNames the holder's DNS names
+ * @param addresses the holder's IPv4 or IPv6 addresses
+ * @param lifetime the validity from now, capped at the expiry of the CA
  */
 public record CertificateRequest(
     String name, Usage usage, Set<String> dnsNames, Set<String> addresses, Duration lifetime) {
 
-  /** An end of a connection. */
+  /** The extended key usage of a certificate. */
   public enum Usage {
-    /** It is connected to. */
+    /** Server authentication. */
     SERVER,
-    /** It connects. */
+    /** Client authentication. */
     CLIENT,
-    /** Both, as parts that talk to their like. */
+    /** Both server and client authentication, for components that call one another. */
     PEER
   }
 
-  /** Defensive copies of the sets. */
   public CertificateRequest {
     dnsNames = Set.copyOf(dnsNames);
     addresses = Set.copyOf(addresses);

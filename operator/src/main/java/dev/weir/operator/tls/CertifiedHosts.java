@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The names and addresses that a certificate is good for. Pure. */
+/** Reads the DNS names and IP addresses in a certificate's subject alternative names. */
 final class CertifiedHosts {
   private static final int DNS = 2;
   private static final int ADDRESS = 7;

@@ -6,8 +6,8 @@ import java.security.cert.X509Certificate;
 /**
  * A certificate with its private key.
  *
- * @param certificate signed by an authority, or by itself when it is one
- * @param key never printed
+ * @param certificate signed by a CA; self-signed for a CA itself
+ * @param key the private key; omitted from {@code toString}
  */
 public record Credential(X509Certificate certificate, PrivateKey key) {
 

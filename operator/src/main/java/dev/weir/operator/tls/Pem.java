@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Certificates and keys as text. Pure. */
+/** Encodes and decodes certificates and keys in PEM format. Stateless. */
 public final class Pem {
   private static final Base64.Encoder LINES =
       Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
@@ -21,7 +21,7 @@ public final class Pem {
 
   private Pem() {}
 
-  /** One after the other, in that order. */
+  /** Encodes certificates as consecutive PEM blocks, in order. */
   public static String write(List<X509Certificate> certificates) {
     return certificates.stream().map(Pem::write).collect(Collectors.joining());
   }
@@ -30,11 +30,11 @@ public final class Pem {
     try {
       return block("CERTIFICATE", certificate.getEncoded());
     } catch (CertificateEncodingException e) {
-      throw new IllegalStateException(e); // it was made or read from its encoding
+      throw new IllegalStateException(e); // the certificate was built or parsed from this encoding
     }
   }
 
-  /** The key in PKCS #8, without a password. */
+  /** Encodes a key as unencrypted PKCS #8. */
   public static String write(PrivateKey key) {
     return block(KEY, key.getEncoded());
   }
@@ -45,9 +45,9 @@ public final class Pem {
   }
 
   /**
-   * All certificates of a text, in their order.
+   * Parses all certificates in a PEM string, in order.
    *
-   * @throws GeneralSecurityException when something else is in it
+   * @throws GeneralSecurityException if the string is malformed
    */
   public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     return CertificateFactory.getInstance("X.509")
@@ -58,9 +58,9 @@ public final class Pem {
   }
 
   /**
-   * An elliptic key as {@link #write(PrivateKey)} wrote it.
+   * Parses an EC key written by {@link #write(PrivateKey)}.
    *
-   * @throws GeneralSecurityException when it is none
+   * @throws GeneralSecurityException if the string is not such a key
    */
   public static PrivateKey key(String text) throws GeneralSecurityException {
     String content =

@@ -10,25 +10,25 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server shows who it is with. It can be another one from one moment to the next:
- * connections that are there go on, new ones see the new one. Thread-safe.
+ * The replaceable TLS certificate of a server. Existing connections are unaffected by a
+ * replacement; new connections use the new certificate. Thread-safe.
  */
 public final class ServingKey {
   private final AtomicReference<@Nullable TlsIdentity> shown = new AtomicReference<>();
 
-  /** Shows that one from now on. */
+  /** Uses this certificate for new connections. */
   public void use(Credential credential) {
     shown.set(new TlsIdentity(List.of(credential.certificate()), credential.key(), List.of()));
   }
 
-  /** For listeners. A connection before the first {@link #use} fails. */
+  /** Returns an SSL context for listeners. Handshakes fail until {@link #use} has been called. */
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(new KeyManager[] {new PartKeys(shown::get)}, null, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JVM has no TLS", e);
+      throw new IllegalStateException("this JVM does not support TLS", e);
     }
   }
 }

@@ -9,36 +9,35 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The authority that signs, and those before it whose certificates are still good: all of them are
- * trusted, so that nobody is refused while one follows another. Immutable, pure but for chance.
+ * The current CA and the earlier CAs that are still valid. All are trusted, so that no connection
+ * is rejected during a CA rotation. Immutable.
  *
- * @param authority that signs
- * @param former newest first
+ * @param authority the CA that signs new certificates
+ * @param former the certificates of earlier CAs, newest first
  */
 public record Trust(CertificateAuthority authority, List<X509Certificate> former) {
 
-  /** Everybody has been told of a new authority, and has taken it in. */
+  /** The time allowed for a new CA to propagate to all peers. */
   public static final Duration UNTIL_KNOWN = Duration.ofMinutes(10);
 
-  /** A defensive copy of the list. */
   public Trust {
     former = List.copyOf(former);
   }
 
-  /** With a new authority and no former one. */
+  /** Creates a trust bundle with only a new CA. */
   public static Trust create(String name, Instant now, Duration lifetime) {
     return new Trust(CertificateAuthority.create(name, now, lifetime), List.of());
   }
 
-  /** Everything that is to be trusted, newest first. */
+  /** Returns all trusted CA certificates, newest first. */
   public List<X509Certificate> bundle() {
     return Stream.concat(Stream.of(authority.self().certificate()), former.stream()).toList();
   }
 
   /**
-   * Itself; with another authority when it is time for that; without former ones that have ended.
-   * Who renews certificates with it does so a while after the bundle was made known: until then
-   * nobody trusts the new authority.
+   * Rotates the CA if it is due and drops expired former CAs. Returns this instance if nothing
+   * changes. Callers must delay renewing certificates until the new bundle has propagated, because
+   * no peer trusts the new CA before then.
    */
   public Trust renewed(String name, Instant now, Duration lifetime) {
     X509Certificate own = authority.self().certificate();
@@ -52,9 +51,9 @@ public record Trust(CertificateAuthority authority, List<X509Certificate> former
   }
 
   /**
-   * Whether a certificate stays in use: it is good for exactly those hosts, one of the authorities
-   * has signed it, and it is not time for the next one. A new authority signs nothing for a while
-   * where it need not: until everybody knows it, nobody trusts it.
+   * Returns whether a certificate stays in use: it is valid, covers exactly these hosts, was signed
+   * by a trusted CA and is not due for renewal. Renewal is postponed while a new CA is still
+   * propagating, because peers would not trust its certificates yet.
    */
   public boolean keeps(X509Certificate certificate, Set<String> hosts, Instant now) {
     boolean usable =
@@ -65,7 +64,7 @@ public record Trust(CertificateAuthority authority, List<X509Certificate> former
     return usable && !(known && Renewal.isDue(certificate, now));
   }
 
-  /** Whether one of them has signed it. */
+  /** Returns whether any trusted CA signed the certificate. */
   public boolean isIssuerOf(X509Certificate certificate) {
     return bundle().stream().anyMatch(issuer -> hasSigned(issuer, certificate));
   }

@@ -1,4 +1,4 @@
-/** Certificates: who signs them, how long they last, and how a server changes its own. */
+/** Certificate issuance, CA rotation and hot replacement of serving certificates. */
 @NullMarked
 package dev.weir.operator.tls;
 

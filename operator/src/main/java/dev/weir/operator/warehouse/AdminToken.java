@@ -4,11 +4,14 @@ import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
 
-/** Where the first administrator's token of a Warehouse stands. Pure. */
+/** Locates the Secret with a Warehouse's initial administrator token. */
 public final class AdminToken {
   private AdminToken() {}
 
-  /** The Secret that is named, or the one that the operator makes. */
+  /**
+   * Returns the Secret key that the spec references, or that of the Secret that the operator
+   * generates.
+   */
   public static SecretKeyRef of(Warehouse warehouse) {
     SecretKeyRef given = warehouse.getSpec().auth().adminTokenSecretRef();
     return given == null

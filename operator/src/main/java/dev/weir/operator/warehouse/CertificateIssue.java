@@ -9,17 +9,17 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 
-/** Has cert-manager make the certificates of a Warehouse. */
+/** Requests the certificates of a Warehouse from cert-manager. */
 final class CertificateIssue {
   private static final String FIELD = "spec.tls.issuerRef: ";
 
   private CertificateIssue() {}
 
   /**
-   * Asks for all of them.
+   * Applies a Certificate for each holder.
    *
-   * @param seen the Secrets as they are
-   * @return what keeps parts from being made; empty once every Secret is there
+   * @param seen the observed Secrets
+   * @return the problems that block creating the components; empty once every Secret exists
    */
   static List<String> request(
       KubernetesClient client,
@@ -34,7 +34,7 @@ final class CertificateIssue {
               + IssuedCertificates.KIND
               + " in "
               + IssuedCertificates.API_VERSION
-              + "; install it, or make the Warehouse anew without spec.tls");
+              + "; install it, or recreate the Warehouse without spec.tls");
     }
     for (HasMetadata certificate : IssuedCertificates.of(model, issuer)) {
       applier.ask(model.labels(), certificate);

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the Secrets with certificates as {@link PartCertificates} wants them: writes what has
- * changed, over what was read alone.
+ * Keeps the certificate Secrets in the state that {@link PartCertificates} computes. Writes only
+ * changes, with optimistic locking.
  */
 final class CertificateSecrets {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateSecrets.class);
@@ -39,8 +39,8 @@ final class CertificateSecrets {
   }
 
   /**
-   * Writes what differs. Where a Secret is another one than was seen, the rest waits until the
-   * watch has told of it: nothing that an authority signed goes out before it is kept.
+   * Writes the Secrets that differ. On a conflict, the remaining writes wait until the informer has
+   * caught up, so that no certificate is distributed before its CA is stored.
    */
   void keep(Instant now) {
     WarehouseNames names = model.names();
@@ -56,10 +56,13 @@ final class CertificateSecrets {
     }
   }
 
-  /** Their metadata as it should be; entries are not applied. */
+  /**
+   * Returns the Secrets with their desired metadata only. Their data is not managed by server-side
+   * apply.
+   */
   static List<HasMetadata> metadata(WarehouseModel model) {
     if (model.spec().tls() != null) {
-      return List.of(); // they are cert-manager's
+      return List.of(); // cert-manager owns the Secrets
     }
     List<HasMetadata> metadata = new ArrayList<>();
     metadata.add(new SecretBuilder().withMetadata(authority(model)).build());
@@ -76,14 +79,14 @@ final class CertificateSecrets {
     return model.metadata(holder, model.names().tlsSecret(holder));
   }
 
-  /** Whether it is there with those entries now. */
+  /** Writes a Secret if its data differs. Returns false on a conflict. */
   private boolean write(ObjectMeta metadata, Map<String, String> entries) {
     Secret live = seen.find(Secret.class, metadata.getName()).orElse(null);
     if (live != null && entries.equals(live.getData())) {
       return true;
     }
     LOG.info(
-        "certificate namespace={} secret={} new={}",
+        "writing certificate namespace={} secret={} new={}",
         metadata.getNamespace(),
         metadata.getName(),
         live == null);
@@ -110,7 +113,10 @@ final class CertificateSecrets {
     }
   }
 
-  /** With the version that was seen: of another one nothing is changed. */
+  /**
+   * Builds a merge patch with the observed resourceVersion, so that it fails after a concurrent
+   * change.
+   */
   private static String change(Secret live, Map<String, String> entries) {
     return Serialization.asJson(
         Map.of(

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata DB of a Warehouse as its pods reach it. Pure.
+ * The connection settings of a Warehouse's metadata DB. Immutable.
  *
- * @param url of JDBC
- * @param secret with user and password; null: none are sent
- * @param foreign whether somebody else runs it; the Secret may have its authority then
+ * @param url the JDBC URL
+ * @param secret the Secret with the user name and password; null to connect without credentials
+ * @param foreign whether the database is external, in which case the Secret may also contain its CA
  */
 record DatabaseSettings(String url, @Nullable String secret, boolean foreign) {
   static final String USERNAME = "username";
@@ -38,7 +38,7 @@ record DatabaseSettings(String url, @Nullable String secret, boolean foreign) {
         external.url(), external.secretRef() == null ? null : external.secretRef().name(), true);
   }
 
-  /** Tells a pod. */
+  /** Adds the settings to a pod. */
   void into(PartPod pod) {
     pod.environment(PodEnvironment.DATABASE_URL, url);
     if (secret == null) {

@@ -8,7 +8,7 @@ import dev.weir.crds.warehouse.WarehouseSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The optional components that a Warehouse in a cluster runs without. Pure. */
+/** Lists the optional components that are disabled for a Warehouse in a cluster. */
 final class DisabledComponents {
   private DisabledComponents() {}
 

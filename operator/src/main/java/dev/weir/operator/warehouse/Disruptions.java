@@ -5,11 +5,11 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.Map;
 
-/** How many pods of a part may go at once when machines are drained. Pure. */
+/** Builds the PodDisruptionBudgets that limit evictions while nodes are drained. */
 final class Disruptions {
   private Disruptions() {}
 
-  /** The next pod of those labels goes when the one before has been replaced. */
+  /** Returns a budget that allows one unavailable pod at a time. */
   static HasMetadata oneAtATime(ObjectMeta metadata, Map<String, String> pods) {
     return new PodDisruptionBudgetBuilder()
         .withMetadata(metadata)

@@ -16,21 +16,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parts that people and programs reach, gateway and web, and the workers beside them. They hold
- * no data. Pure.
+ * Builds the objects of the stateless components: gateway, web and workers. Has no side effects.
  */
 final class DoorObjects {
   private static final PodDefaults GATEWAY = new PodDefaults("250m", "1536Mi");
 
   /**
-   * Cores are shared by what is promised: beside a compute node that starts, less is too little.
+   * CPU is shared in proportion to requests; with a smaller request, web would starve next to a
+   * starting compute node.
    */
   private static final PodDefaults WEB = new PodDefaults("250m", "768Mi");
 
-  /** More than a web server does, which has people to serve. */
+  /** The concurrent jobs of a worker. Higher than for a web server, which also serves users. */
   private static final String JOBS_OF_WORKER = "4";
 
-  /** With the time in which others forget the pod before, and in which it ends afterwards. */
+  /** The drain time, plus the preStop delay before it and the shutdown time after it. */
   private static final long GATEWAY_GRACE_SECONDS = PodEnvironment.GATEWAY_DRAIN_SECONDS + 30;
 
   private static final long WEB_GRACE_SECONDS = PodEnvironment.WEB_DRAIN_SECONDS + 20;
@@ -106,7 +106,7 @@ final class DoorObjects {
         Map.of("http", PodEnvironment.HTTP_PORT, "https", PodEnvironment.HTTPS_PORT));
   }
 
-  /** Pods that run only jobs; none if the web pods run them. */
+  /** Returns the objects of dedicated worker pods, or none if the web pods run the jobs. */
   static List<HasMetadata> workers(WarehouseModel model) {
     WorkerSettings worker = model.spec().worker();
     if (worker == null || model.workers() == 0) {
@@ -135,7 +135,7 @@ final class DoorObjects {
     RedisSettings.into(pod, model.warehouse());
     SearchSettings.into(pod, model.warehouse());
     ReportSettings.into(pod, model.spec());
-    // The catalog's pages tell the files of a table, out of its metadata.
+    // The catalog pages list a table's files from its metadata in the object store.
     return model.storage().into(pod);
   }
 
@@ -157,7 +157,7 @@ final class DoorObjects {
       objects.add(Services.inside(model.metadata(component, name), selector, ports));
     }
     if (replicas > 1) {
-      // With one pod it would only keep a machine from being drained.
+      // For a single replica, a disruption budget would only block node drains.
       objects.add(Disruptions.oneAtATime(model.metadata(component, name), selector));
     }
     objects.add(

@@ -10,21 +10,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How the web app is reached from outside. Pure. */
+/**
+ * Builds the Ingress that exposes the web app and the Iceberg REST catalog. Has no side effects.
+ */
 final class IngressObjects {
-  // What Contour does only when it is told to; other controllers ignore it.
+  // Contour requires these annotations to enable the features; other ingress controllers ignore
+  // them.
   private static final String WEBSOCKET_ROUTES = "projectcontour.io/websocket-routes";
   private static final String REDIRECT_TO_TLS = "ingress.kubernetes.io/force-ssl-redirect";
 
-  /** It cuts off what is not over in 15 s: a query that waits for nodes, one that is followed. */
+  /**
+   * By default, Contour aborts responses after 15 s, such as queries that wait for nodes and event
+   * streams.
+   */
   private static final String RESPONSE_TIMEOUT = "projectcontour.io/response-timeout";
 
-  /** Weir's own limits end what lasts too long. */
+  /** Disables the ingress timeout; Weir enforces its own timeouts. */
   private static final String NONE = "infinity";
 
   private static final String LIVE = "/api/v1/live";
 
-  /** The catalog for PyIceberg, Trino and Spark, which ask for version 1 of it. */
+  /** The path of the Iceberg REST catalog. PyIceberg, Trino and Spark request its version 1. */
   private static final String CATALOG = "/iceberg";
 
   private static final String ICEBERG = CATALOG + "/v1";
@@ -97,7 +103,7 @@ final class IngressObjects {
             .build());
   }
 
-  /** Those of the resource, and what nothing in it has decided. */
+  /** Returns the user's annotations, with defaults for those that are not set. */
   private static Map<String, String> annotations(Ingress ingress) {
     Map<String, String> annotations = new LinkedHashMap<>(ingress.annotations());
     annotations.putIfAbsent(WEBSOCKET_ROUTES, LIVE);
@@ -108,13 +114,19 @@ final class IngressObjects {
     return annotations;
   }
 
-  /** How Iceberg clients reach the catalog: by the ingress, else only inside the cluster. */
+  /**
+   * Returns the catalog URL for Iceberg clients: through the ingress if there is one, otherwise
+   * cluster-internal.
+   */
   static String catalogUrl(Warehouse warehouse) {
     boolean inside = warehouse.getSpec().web().ingress() == null;
     return (inside ? WarehouseNames.of(warehouse).metaUrl() : publicUrl(warehouse)) + CATALOG;
   }
 
-  /** How browsers reach the web app: by the ingress, else only inside the cluster. */
+  /**
+   * Returns the web app URL for browsers: through the ingress if there is one, otherwise
+   * cluster-internal.
+   */
   static String publicUrl(Warehouse warehouse) {
     Ingress ingress = warehouse.getSpec().web().ingress();
     if (ingress == null) {

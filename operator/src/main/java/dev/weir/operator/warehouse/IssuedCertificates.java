@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What cert-manager is asked for where a Warehouse names an issuer: a certificate in each Secret
- * that the operator would otherwise write itself. Pure.
+ * Builds the cert-manager Certificates for a Warehouse that references an issuer: one for each
+ * Secret that the operator would otherwise write itself.
  */
 final class IssuedCertificates {
   static final String API_VERSION = "cert-manager.io/v1";
   static final String KIND = "Certificate";
 
-  /** A key that cert-manager writes in PKCS #8, as parts read it, and another one each time. */
+  /**
+   * The private key settings: PKCS #8, which the components read, and a new key on every renewal.
+   */
   private static final Map<String, Object> KEY =
       Map.of("algorithm", "ECDSA", "size", 256, "encoding", "PKCS8", "rotationPolicy", "Always");
 
@@ -44,7 +46,7 @@ final class IssuedCertificates {
     WarehouseNames names = model.names();
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("secretName", names.tlsSecret(holder));
-    // By these the operator finds the Secret.
+    // The operator finds the Secret by these labels.
     spec.put("secretTemplate", Map.of("labels", model.labels().of(holder)));
     spec.put(
         "issuerRef", Map.of("name", issuer.name(), "kind", issuer.kind(), "group", issuer.group()));
@@ -55,7 +57,7 @@ final class IssuedCertificates {
       spec.put("usages", PEER);
       spec.put("dnsNames", PartCertificates.hosts(names, holder).stream().sorted().toList());
     } else {
-      // A certificate must name somebody.
+      // cert-manager requires at least one name, even in a client certificate.
       spec.put("usages", CLIENT);
       spec.put("dnsNames", List.of(names.host(names.name() + "-" + holder)));
     }

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The services that the operator runs where none is named, and Redis where it is told to. Pure. */
+/**
+ * Builds the objects of managed services: the object store and database unless external ones are
+ * specified, and Redis and OpenSearch on request. Has no side effects.
+ */
 final class ManagedObjects {
   private static final PodDefaults STORAGE = new PodDefaults("100m", "512Mi");
   private static final PodDefaults DATABASE = new PodDefaults("100m", "512Mi");
@@ -26,7 +29,7 @@ final class ManagedObjects {
   private static final String SEARCH_HOME = "/usr/share/opensearch";
   private static final String SEARCH_SETTINGS = "/tmp/settings";
 
-  /** Who alone may read the settings in OpenSearch's image. */
+  /** The only user that can read the configuration in the OpenSearch image. */
   private static final long SEARCH_USER = 1_000;
 
   private ManagedObjects() {}
@@ -45,10 +48,10 @@ final class ManagedObjects {
             .secretVariable("MINIO_ROOT_USER", names.storage(), StorageSettings.ACCESS_KEY_ID)
             .secretVariable(
                 "MINIO_ROOT_PASSWORD", names.storage(), StorageSettings.SECRET_ACCESS_KEY)
-            // It looks for certificates in its home, and makes the folder.
+            // MinIO creates a certificate directory in its home directory.
             .environment("HOME", "/tmp")
             .claimedFolder(WarehouseNames.DATA, STORAGE_FOLDER)
-            // A folder on every disk is a bucket.
+            // MinIO treats a directory that exists on every volume as a bucket.
             .first("bucket", "mkdir", "-p", STORAGE_FOLDER + "/" + WarehouseNames.OWN)
             .port("s3", WarehouseNames.STORAGE_PORT)
             .probed(
@@ -84,7 +87,7 @@ final class ManagedObjects {
     return objects;
   }
 
-  /** One folder, or the same folder of every pod. */
+  /** Returns MinIO's server argument: a local directory, or that directory on every pod. */
   private static String servers(WarehouseNames names, int replicas) {
     if (replicas == 1) {
       return STORAGE_FOLDER;
@@ -112,7 +115,8 @@ final class ManagedObjects {
             .secretVariable("POSTGRES_USER", names.database(), DatabaseSettings.USERNAME)
             .secretVariable("POSTGRES_PASSWORD", names.database(), DatabaseSettings.PASSWORD)
             .environment("POSTGRES_DB", WarehouseNames.OWN)
-            // Not the volume itself: it may hold lost+found, and initdb wants an empty folder.
+            // Use a subdirectory: the volume may contain lost+found, and initdb requires an empty
+            // directory.
             .environment("PGDATA", DATABASE_FOLDER + "/pgdata")
             .claimedFolder(WarehouseNames.DATA, DATABASE_FOLDER)
             .emptyFolder("sockets", "/var/run/postgresql", null)
@@ -135,7 +139,7 @@ final class ManagedObjects {
             Claims.ofData(WarehouseNames.DATA, database.size(), database.storageClassName())));
   }
 
-  /** One that keeps what it has acknowledged, whatever happens to its pod. */
+  /** Builds a Redis that syncs every write, so that acknowledged data survives a pod failure. */
   static List<HasMetadata> redis(WarehouseModel model) {
     ManagedService redis = ManagedParts.redis(model.warehouse());
     if (redis == null) {
@@ -178,7 +182,10 @@ final class ManagedObjects {
             Claims.ofData(WarehouseNames.DATA, redis.size(), redis.storageClassName())));
   }
 
-  /** OpenSearch without passwords: a NetworkPolicy lets only the web servers connect to it. */
+  /**
+   * Builds an OpenSearch without authentication. A NetworkPolicy lets only the web servers connect
+   * to it.
+   */
   static List<HasMetadata> search(WarehouseModel model) {
     ManagedService search = ManagedParts.search(model.warehouse());
     if (search == null) {
@@ -190,7 +197,7 @@ final class ManagedObjects {
             .defaults(SEARCH)
             .runsAs(SEARCH_USER)
             .environment("OPENSEARCH_JAVA_OPTS", "-Xms512m -Xmx512m")
-            // The image's own start writes to its folder of settings; this one takes a copy.
+            // OpenSearch writes to its configuration directory at startup, so use a writable copy.
             .first("settings", "cp", "-rT", SEARCH_HOME + "/config", SEARCH_SETTINGS)
             .arguments(
                 "env",

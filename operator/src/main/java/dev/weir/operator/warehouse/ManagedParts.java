@@ -6,7 +6,7 @@ import dev.weir.crds.warehouse.Profile;
 import dev.weir.crds.warehouse.Warehouse;
 import org.jspecify.annotations.Nullable;
 
-/** Which services beside its own parts the operator runs for a Warehouse. Pure. */
+/** Determines which supporting services the operator runs for a Warehouse. */
 final class ManagedParts {
   private ManagedParts() {}
 
@@ -21,15 +21,16 @@ final class ManagedParts {
     return managed == null ? new ManagedStorage(null, null, null, null) : managed;
   }
 
-  /** Null: somebody else runs it, or the Warehouse has none. */
+  /** Returns the managed Redis settings, or null if Redis is external or disabled. */
   static @Nullable ManagedService redis(Warehouse warehouse) {
     var redis = warehouse.getSpec().redis();
     return redis == null ? null : redis.managed();
   }
 
   /**
-   * Null: somebody else runs it, or each web server has an index of its own. That is better than a
-   * single pod where others rely on the Warehouse.
+   * Returns the managed OpenSearch settings, or null if OpenSearch is external or each web server
+   * has its own index. The Production profile prefers per-server indexes to a single OpenSearch
+   * pod.
    */
   static @Nullable ManagedService search(Warehouse warehouse) {
     var search = warehouse.getSpec().search();

@@ -12,12 +12,18 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** The catalog: a group of pods, each with a name and a disk of its own. Pure. */
+/**
+ * Builds the objects of the meta group, a StatefulSet whose pods have stable names and their own
+ * volumes. Has no side effects.
+ */
 final class MetaObjects {
-  /** Everything waits for the catalog: it needs its share beside a compute node. */
+  /**
+   * All components depend on meta, so it needs enough CPU share when it runs next to a compute
+   * node.
+   */
   private static final PodDefaults DEFAULTS = new PodDefaults("500m", "768Mi");
 
-  /** Long enough to hand leadership over and close the log. */
+  /** Long enough to transfer leadership and close the Raft log. */
   private static final long GRACE_SECONDS = 30;
 
   private MetaObjects() {}
@@ -45,7 +51,10 @@ final class MetaObjects {
         members(model, selector));
   }
 
-  /** Who founds the group. Beside the pods' template, so that it changes without their restart. */
+  /**
+   * Builds the ConfigMap that names the group's founder. It is separate from the pod template, so
+   * changing it restarts no pod.
+   */
   private static HasMetadata group(WarehouseModel model) {
     WarehouseNames names = model.names();
     return new ConfigMapBuilder()
@@ -77,7 +86,7 @@ final class MetaObjects {
             .apart(selector);
     WeirPods.admin(pod, model);
     model.storage().into(pod);
-    // For the audit entries of Iceberg REST.
+    // Meta needs the metadata DB for the audit entries of Iceberg REST.
     DatabaseSettings.of(model.warehouse()).into(pod);
     return new StatefulSetBuilder()
         .withMetadata(model.metadata(WarehouseNames.META, names.meta()))

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Looks for the Secrets of somebody else's that a Warehouse names. Reads names of keys only. */
+/**
+ * Finds the user-provided Secrets and keys that a Warehouse references but that do not exist.
+ * Inspects only key names.
+ */
 final class MissingSecrets {
   private final KubernetesClient client;
 

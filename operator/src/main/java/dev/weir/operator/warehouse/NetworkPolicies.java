@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Who may speak to what trusts its callers. The doors for people and programs ask for a token of
- * theirs, and are left to the cluster's own policies: those of web, Iceberg REST, and the gateway's
- * but the one for parts. Pure.
+ * Builds the NetworkPolicies that restrict access to internal ports, which trust their callers.
+ * Client-facing ports authenticate with user tokens and are left to the cluster's own policies:
+ * web, Iceberg REST, and all gateway ports except the internal one. Has no side effects.
  */
 public final class NetworkPolicies {
   private NetworkPolicies() {}
@@ -117,8 +117,8 @@ public final class NetworkPolicies {
   }
 
   /**
-   * Nodes of a ComputeCluster: queries from gateways, files from one another; probes and metrics
-   * from anywhere.
+   * Returns the policy for compute nodes. Allows queries from gateways, file requests from other
+   * compute nodes, and probes and metrics from anywhere.
    */
   public static HasMetadata compute(ObjectMeta metadata, Labels labels) {
     return only(

@@ -25,18 +25,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The certificates by which the parts of a Warehouse know one another, and the authority that signs
- * them, as Secrets keep them. What is good stays; what somebody else has broken is replaced. Pure
- * but for chance.
+ * Computes the Secret data for a Warehouse's CA and for the certificates with which its components
+ * authenticate to one another. Valid entries are kept and malformed ones are replaced. Performs no
+ * I/O.
  */
 final class PartCertificates {
   static final Duration AUTHORITY_LIFETIME = Duration.ofDays(730);
   static final Duration LIFETIME = Duration.ofDays(90);
 
-  /** The authority's key, beside all authorities that are trusted. */
+  /** The Secret key of the CA's private key, which is stored next to the bundle of trusted CAs. */
   static final String AUTHORITY_KEY = "ca.key";
 
-  /** Who has a certificate. */
+  /** The components that have a certificate. */
   static final List<String> HOLDERS =
       List.of(
           WarehouseNames.META,
@@ -50,7 +50,7 @@ final class PartCertificates {
   private final Instant now;
 
   /**
-   * @param seen the Secrets as they are
+   * @param seen the observed Secrets
    */
   PartCertificates(WarehouseNames names, Observed seen, Instant now) {
     this.names = names;
@@ -59,8 +59,8 @@ final class PartCertificates {
   }
 
   /**
-   * The authority as it should be from now on. One that was taken away is followed by another, and
-   * stays trusted as long as certificates of it may be in use.
+   * Returns the desired trust bundle. If the CA's Secret was deleted, a new CA is created, and the
+   * old one stays trusted while its certificates may be in use.
    */
   Trust trust() {
     String name = names.authoritySecret();
@@ -89,20 +89,20 @@ final class PartCertificates {
     }
   }
 
-  /** What the parts trust until they hear of another authority. */
+  /** Returns the valid CAs that the components currently trust. */
   private List<X509Certificate> knownToParts() {
     Set<X509Certificate> known = new LinkedHashSet<>();
     for (String holder : HOLDERS) {
       try {
         known.addAll(certificates(data(names.tlsSecret(holder)), TlsFolder.AUTHORITIES));
       } catch (GeneralSecurityException | IllegalArgumentException broken) {
-        continue; // it is replaced as well
+        continue; // a malformed Secret is replaced too
       }
     }
     return known.stream().filter(one -> Renewal.isValid(one, now)).toList();
   }
 
-  /** Entries of the authority's Secret. */
+  /** Returns the data of the CA's Secret. */
   static Map<String, String> entries(Trust trust) {
     return encoded(
         Map.of(
@@ -112,7 +112,7 @@ final class PartCertificates {
             Pem.write(trust.authority().self().key())));
   }
 
-  /** Entries of the Secret of one that has a certificate. */
+  /** Returns the data of a holder's Secret. */
   Map<String, String> entries(String holder, Trust trust) {
     Credential credential =
         shown(holder)
@@ -149,12 +149,15 @@ final class PartCertificates {
         LIFETIME);
   }
 
-  /** Whether it is connected to; all of them connect. */
+  /** Returns whether the holder accepts connections. All holders act as clients. */
   static boolean isServer(String holder) {
     return !holder.equals(WarehouseNames.OPERATOR);
   }
 
-  /** The names that a holder is reached by, or proves itself with where it is reached otherwise. */
+  /**
+   * Returns the DNS names in a holder's certificate, which clients verify even when they connect by
+   * IP address.
+   */
   static Set<String> hosts(WarehouseNames names, String holder) {
     return switch (holder) {
       case WarehouseNames.META ->

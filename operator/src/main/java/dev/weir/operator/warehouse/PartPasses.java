@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads what lets the operator in to the parts of a Warehouse, each time anew. Thread-safe. */
+/**
+ * Reads the operator's credentials for a Warehouse's components from their Secrets, without
+ * caching. Thread-safe.
+ */
 public final class PartPasses implements Function<WarehouseNames, PartPass> {
   private final KubernetesClient client;
 
@@ -30,9 +33,9 @@ public final class PartPasses implements Function<WarehouseNames, PartPass> {
   }
 
   /**
-   * That of a Warehouse.
+   * Returns the credentials for a Warehouse.
    *
-   * @throws WeirException UNAVAILABLE before the Secrets are made, and while one is broken
+   * @throws WeirException UNAVAILABLE if a Secret is missing or malformed
    */
   @Override
   public PartPass apply(WarehouseNames names) {
@@ -41,9 +44,9 @@ public final class PartPasses implements Function<WarehouseNames, PartPass> {
   }
 
   /**
-   * What the operator is for the parts of a Warehouse.
+   * Returns the operator's TLS identity for a Warehouse.
    *
-   * @throws WeirException UNAVAILABLE before the Secret is made, and while it is broken
+   * @throws WeirException UNAVAILABLE if the Secret is missing or malformed
    */
   public TlsIdentity identity(WarehouseNames names) {
     return identity(names, read(names, secret(names))).orElseThrow(() -> absent(secret(names)));
@@ -59,7 +62,9 @@ public final class PartPasses implements Function<WarehouseNames, PartPass> {
             .toList());
   }
 
-  /** The same out of what was read; empty before the Secrets are made, and while one is broken. */
+  /**
+   * Returns the credentials from observed Secrets, or empty if a Secret is missing or malformed.
+   */
   static Optional<PartPass> of(WarehouseNames names, Observed seen) {
     Optional<PartToken> token = WarehouseSecrets.parts(names, seen);
     return token.flatMap(
@@ -72,7 +77,7 @@ public final class PartPasses implements Function<WarehouseNames, PartPass> {
     return seen.find(Secret.class, secret(names)).map(Secret::getData).flatMap(PartPasses::parse);
   }
 
-  /** The identity in a Secret; empty when somebody has broken it, until it is replaced. */
+  /** Parses the identity in a Secret. Empty if the data is malformed. */
   static Optional<TlsIdentity> parse(Map<String, String> data) {
     try {
       TlsIdentity identity =
@@ -98,7 +103,7 @@ public final class PartPasses implements Function<WarehouseNames, PartPass> {
   private static WeirException absent(String secret) {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
-        "Secret \"" + secret + "\" is not there, or cannot be read",
-        "the operator makes it with the Warehouse; this is tried again");
+        "Secret \"" + secret + "\" does not exist or is malformed",
+        "the operator creates it with the Warehouse and will retry");
   }
 }

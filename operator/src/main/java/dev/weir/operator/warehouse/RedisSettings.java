@@ -8,13 +8,13 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.PartPod;
 import java.util.Map;
 
-/** The Redis of a Warehouse as its web servers and workers are told of it. Pure. */
+/** Passes a Warehouse's Redis settings to its web and worker pods. */
 final class RedisSettings {
   static final String PASSWORD = "password";
 
   private RedisSettings() {}
 
-  /** Tells a pod; nothing where the metadata DB carries the jobs. */
+  /** Adds the settings to a pod. Does nothing if jobs use the metadata DB instead. */
   static void into(PartPod pod, Warehouse warehouse) {
     ServiceSettings redis = warehouse.getSpec().redis();
     if (redis == null) {
@@ -29,7 +29,7 @@ final class RedisSettings {
       pod.secretFolder(
           "redis", PodEnvironment.REDIS_FOLDER, names.redis(), Map.of(PASSWORD, PASSWORD));
     } else if (external.secretRef() != null) {
-      // It may want a password alone, so that no key of the Secret has to be there.
+      // Redis may need only a password, so every key of the Secret is optional.
       pod.optionalSecretFolder(
           "redis",
           PodEnvironment.REDIS_FOLDER,

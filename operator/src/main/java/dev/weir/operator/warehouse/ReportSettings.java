@@ -9,14 +9,15 @@ import dev.weir.operator.pod.PartPod;
 import java.util.Map;
 
 /**
- * What the pods that send reports are told: the same variables and secrets as on a laptop. A Secret
- * that is missing is one for them, too, and each report says so. Pure.
+ * Passes the mail and webhook settings to the pods that send reports, using the same variables and
+ * secrets as standalone mode. A missing Secret does not block the pods; each affected report fails
+ * with an error instead.
  */
 final class ReportSettings {
-  /** What the secret of the mail server is called there. */
+  /** The name of the mail server's secret in the secrets directory. */
   private static final String MAIL = "mail";
 
-  /** Where servers expect TLS from the first byte on. */
+  /** The port on which mail servers expect implicit TLS. */
   private static final int SMTPS_PORT = 465;
 
   private ReportSettings() {}
@@ -54,7 +55,7 @@ final class ReportSettings {
             volume, PodEnvironment.SECRETS_FOLDER + "/" + name, secret.name(), Map.of());
   }
 
-  /** As {@code WEIR_MAIL_SERVER} says it on a laptop. */
+  /** Returns the mail server URL in the format of {@code WEIR_MAIL_SERVER}. */
   static String server(Mail mail) {
     String address = mail.host() + ":" + mail.port();
     return !mail.startTls()

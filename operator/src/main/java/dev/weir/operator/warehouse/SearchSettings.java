@@ -8,11 +8,11 @@ import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.PartPod;
 import java.util.Map;
 
-/** The OpenSearch of a Warehouse as its web servers are told of it. Pure. */
+/** Passes a Warehouse's OpenSearch settings to its web pods. */
 final class SearchSettings {
   private SearchSettings() {}
 
-  /** Tells a pod; nothing where each web server has an index of its own. */
+  /** Adds the settings to a pod. Does nothing if each web server has its own index. */
   static void into(PartPod pod, Warehouse warehouse) {
     ServiceSettings search = warehouse.getSpec().search();
     ExternalService external = search == null ? null : search.external();
@@ -24,7 +24,7 @@ final class SearchSettings {
     pod.environment(PodEnvironment.SEARCH_URL, external == null ? managed : external.url())
         .environment(PodEnvironment.SEARCH_PREFIX, names.namespace() + "." + names.name());
     if (external != null && external.secretRef() != null) {
-      // It may have an authority alone, so that no key of the Secret has to be there.
+      // The Secret may contain only a CA, so every key is optional.
       pod.optionalSecretFolder(
           "search",
           PodEnvironment.SEARCH_FOLDER,

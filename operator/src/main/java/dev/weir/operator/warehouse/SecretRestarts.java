@@ -33,10 +33,13 @@ import org.jspecify.annotations.Nullable;
  * restart would not make a new value valid.
  */
 public final class SecretRestarts {
-  /** Annotation of a pod template; a new value rolls the pods. */
+  /** The pod template annotation whose change triggers a rollout. */
   public static final String REVISION = "weir.dev/secrets-revision";
 
-  /** Prefix of a workload's annotations; the Secret's name follows. */
+  /**
+   * The prefix of the workload annotations that hold fingerprints. It is followed by the Secret's
+   * name.
+   */
   private static final String FINGERPRINT = "secret.weir.dev/";
 
   private static final int FINGERPRINT_BYTES = 8;
@@ -57,7 +60,7 @@ public final class SecretRestarts {
                     secret -> secret.getMetadata().getName(), SecretRestarts::fingerprint));
   }
 
-  /** The generated Secrets that a pod reads only when it starts. */
+  /** Returns the names of the generated Secrets that a pod reads only at startup. */
   static Set<String> readAtStart(WarehouseNames names) {
     return Set.of(names.partsSecret(), names.storage(), names.redis());
   }
@@ -128,7 +131,10 @@ public final class SecretRestarts {
     metadata.setAnnotations(all);
   }
 
-  /** The uid is a salt: only readers of the Secret can test a guess against the fingerprint. */
+  /**
+   * Hashes a Secret's data, salted with its UID so that only readers of the Secret can test a guess
+   * against the fingerprint.
+   */
   private static String fingerprint(Secret secret) {
     return hash(secret.getMetadata().getUid() + new TreeMap<>(secret.getData()));
   }

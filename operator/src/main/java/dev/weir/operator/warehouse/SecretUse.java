@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Secret of somebody else's that pods of a Warehouse cannot start without. Pure.
+ * A reference to a user-provided Secret that a Warehouse's pods need in order to start.
  *
- * @param path of the field that names it
- * @param name of the Secret
- * @param keys that it must have
+ * @param path the path of the referencing field
+ * @param name the Secret's name
+ * @param keys the required keys
  */
 record SecretUse(String path, String name, List<String> keys) {
 
@@ -44,13 +44,13 @@ record SecretUse(String path, String name, List<String> keys) {
     return uses;
   }
 
-  /** What is to be done when keys are missing. */
+  /** Returns a message that names the missing keys and shows how to create the Secret. */
   String missing(List<String> absent) {
     StringBuilder command = new StringBuilder("kubectl create secret generic ").append(name);
     keys.forEach(key -> command.append(" --from-literal=").append(key).append("=…"));
     String what =
         absent.size() == keys.size()
-            ? "Secret \"" + name + "\" is not there or has none of its keys"
+            ? "Secret \"" + name + "\" does not exist or has none of the required keys"
             : "Secret \"" + name + "\" lacks " + String.join(", ", absent);
     return path + ": " + what + "; for example: " + command;
   }

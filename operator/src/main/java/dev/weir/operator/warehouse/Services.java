@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Services. A port has the same number on the Service, on the pod and in its name. Pure. */
+/**
+ * Builds Services. Each Service port has the same name and number as the container port. Has no
+ * side effects.
+ */
 final class Services {
   private Services() {}
 
-  /** One address for whichever pods are ready. */
+  /** Returns a ClusterIP Service that balances across the ready pods. */
   static HasMetadata inside(
       ObjectMeta metadata, Map<String, String> selector, Map<String, Integer> ports) {
     return new ServiceBuilder()
@@ -26,16 +29,20 @@ final class Services {
         .build();
   }
 
-  /** Every pod, ready or not, also while it ends; with a name for each that has a stable one. */
+  /**
+   * Returns a headless Service that includes unready and terminating pods. StatefulSet pods also
+   * get individual DNS names.
+   */
   static HasMetadata headless(
       ObjectMeta metadata, Map<String, String> selector, Map<String, Integer> ports) {
     return addresses(metadata, selector, ports, true);
   }
 
-  /** The addresses of all pods that are ready, for clients that choose among them themselves. */
+  /** Returns a headless Service of the ready pods, for client-side load balancing. */
   static HasMetadata ready(
       ObjectMeta metadata, Map<String, String> selector, Map<String, Integer> ports) {
-    // Not false, which the API server leaves out: the object would never be as it is wanted.
+    // Pass null rather than false: the API server omits false, so the object would always appear to
+    // have drifted.
     return addresses(metadata, selector, ports, null);
   }
 

@@ -6,14 +6,14 @@ import dev.weir.crds.warehouse.WarehouseStatus;
 import dev.weir.operator.component.WarehouseNames;
 import java.util.List;
 
-/** Whether a Warehouse takes requests, be it with fewer pods than wanted. Pure. */
+/** Determines whether a Warehouse serves requests, possibly with fewer pods than desired. */
 public final class Serving {
   private static final List<String> NEEDED =
       List.of(WarehouseNames.META, WarehouseNames.GATEWAY, WarehouseNames.WEB);
 
   private Serving() {}
 
-  /** By its status: every part that a request passes has a pod that is ready. */
+  /** Returns whether the status shows a ready pod for every component on the request path. */
   public static boolean of(Warehouse warehouse) {
     WarehouseStatus status = warehouse.getStatus();
     return status != null

@@ -8,16 +8,16 @@ import dev.weir.operator.pod.PartPod;
 import java.util.Map;
 
 /**
- * The object store of a Warehouse as its pods are told of it. Pure.
+ * The object store settings for a Warehouse's pods. Immutable.
  *
- * @param endpoint URL with scheme
- * @param region that requests are signed for
- * @param bucket name of the bucket
- * @param prefix of every key; empty: none
- * @param pathStyle whether requests name the bucket in their path
- * @param secret with the credentials
- * @param accessKeyKey key of the Secret for the name
- * @param secretKeyKey key of the Secret for the password
+ * @param endpoint the URL, including the scheme
+ * @param region the region that requests are signed for
+ * @param bucket the bucket name
+ * @param prefix the prefix of every key; may be empty
+ * @param pathStyle whether to use path-style requests
+ * @param secret the Secret with the credentials
+ * @param accessKeyKey the Secret key that holds the access key ID
+ * @param secretKeyKey the Secret key that holds the secret access key
  */
 public record StorageSettings(
     String endpoint,
@@ -32,7 +32,7 @@ public record StorageSettings(
   static final String SECRET_ACCESS_KEY = "secret-access-key";
   private static final String REGION = "us-east-1";
 
-  /** The bucket that is named, or that of the store that the operator runs. */
+  /** Returns the settings of the specified bucket, or of the managed object store. */
   public static StorageSettings of(Warehouse warehouse) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     var storage = warehouse.getSpec().storage();
@@ -59,7 +59,7 @@ public record StorageSettings(
         "secretKey");
   }
 
-  /** Tells a pod. */
+  /** Adds the settings to a pod. */
   public PartPod into(PartPod pod) {
     return pod.environment(PodEnvironment.STORAGE_ENDPOINT, endpoint)
         .environment(PodEnvironment.STORAGE_REGION, region)

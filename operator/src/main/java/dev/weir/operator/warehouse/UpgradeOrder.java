@@ -14,20 +14,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which parts of a Warehouse wait with another image: who is asked gets it before those who ask,
- * one part at a time, and none while a part before it is not whole. Parts that are not there yet
- * are made at once. Pure.
+ * Orders the image upgrade of a Warehouse's components. Components are upgraded one at a time,
+ * callees before callers, and only while all earlier components are fully rolled out. Components
+ * that do not exist yet are created immediately. Has no side effects.
  */
 final class UpgradeOrder {
   private UpgradeOrder() {}
 
-  /** A part that is there. */
+  /** The upgrade state of an existing component. */
   private record Part(String name, boolean otherImage, boolean whole) {}
 
   /**
-   * @param wanted every object of the Warehouse
-   * @param seen as it is
-   * @return who waits for whom
+   * Determines which components must wait with their upgrade.
+   *
+   * @param wanted all desired objects of the Warehouse
+   * @param seen the observed objects
+   * @return a map from each waiting component to the component that it waits for
    */
   static Map<String, String> waiting(
       WarehouseNames names, List<HasMetadata> wanted, Observed seen) {
@@ -44,7 +46,7 @@ final class UpgradeOrder {
     return waiting;
   }
 
-  /** Whether an object is of a part that waits. */
+  /** Returns whether an object is the workload of a waiting component. */
   static boolean waits(WarehouseNames names, Map<String, String> waiting, HasMetadata object) {
     return isWorkload(object)
         && waiting.keySet().stream()

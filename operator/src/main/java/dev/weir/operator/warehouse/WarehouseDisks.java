@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which disks a Warehouse wants. Pure. */
+/** Lists the desired persistent volumes of a Warehouse. */
 final class WarehouseDisks {
   private WarehouseDisks() {}
 

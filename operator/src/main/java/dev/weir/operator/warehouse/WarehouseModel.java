@@ -15,16 +15,17 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.List;
 
 /**
- * Everything that the objects of one Warehouse are built from. Immutable; one for each reconcile.
+ * The inputs from which the objects of a Warehouse are built. Immutable; created for each
+ * reconcile.
  *
- * @param warehouse as it is stored
- * @param config of the operator
- * @param defaultCluster the ComputeCluster of statements that name none
- * @param clusters names of all ComputeClusters, sorted
- * @param metaReplicas pods that the catalog has at this moment: more than are wanted while its
+ * @param warehouse the stored resource
+ * @param config the operator's configuration
+ * @param defaultCluster the ComputeCluster for statements that specify none
+ * @param clusters the sorted names of all ComputeClusters
+ * @param metaReplicas the current number of meta pods, which exceeds the desired number while the
  *     group is shrinking
- * @param metaFounded whether the catalog's group exists
- * @param workers pods for jobs; 0: the web servers do them
+ * @param metaFounded whether the meta group exists
+ * @param workers the number of worker pods; 0 if the web servers run the jobs
  */
 record WarehouseModel(
     Warehouse warehouse,
@@ -35,7 +36,7 @@ record WarehouseModel(
     boolean metaFounded,
     int workers) {
 
-  /** With as few pods for jobs as it may have. */
+  /** Creates a model with the minimum number of worker pods. */
   WarehouseModel(
       Warehouse warehouse,
       OperatorConfig config,
@@ -74,7 +75,7 @@ record WarehouseModel(
     return StorageSettings.of(warehouse);
   }
 
-  /** The data plane's image, with tag. */
+  /** Returns the data plane image, with its tag. */
   String image() {
     return imageOf(spec().image(), config);
   }
@@ -87,19 +88,19 @@ record WarehouseModel(
         + (tag == null ? config.imageTag() : tag);
   }
 
-  /** Metadata of an object that goes with the Warehouse. */
+  /** Returns the metadata for an object that is deleted with the Warehouse. */
   ObjectMeta metadata(String component, String name) {
     return new ObjectMetaBuilder(labelled(component, name)).withOwnerReferences(owner()).build();
   }
 
-  /** Metadata of an object that stays when the Warehouse goes. */
+  /** Returns the metadata for an object that outlives the Warehouse. */
   ObjectMeta retained(String component, String name) {
     return new ObjectMetaBuilder(labelled(component, name))
         .withAnnotations(Claims.OUTLIVING)
         .build();
   }
 
-  /** Metadata by which an object is found; who owns it is applied later. */
+  /** Returns metadata with only the name and labels. The owner reference is applied later. */
   ObjectMeta labelled(String component, String name) {
     return new ObjectMetaBuilder()
         .withName(name)

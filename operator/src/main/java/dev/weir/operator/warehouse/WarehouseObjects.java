@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every object of a Warehouse, in the order in which they are written. Pure. */
+/** Builds all desired objects of a Warehouse, in write order. Has no side effects. */
 final class WarehouseObjects {
   private WarehouseObjects() {}
 

@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Why a Warehouse cannot be accepted: everything at once, one line each. */
+/** Finds all reasons why a Warehouse cannot be accepted, one per line. */
 public final class WarehouseProblems {
   private WarehouseProblems() {}
 
-  /** Of a Warehouse whose objects are looked up. */
+  /** Validates a Warehouse against its live StatefulSets. */
   public static Optional<String> find(Warehouse warehouse, KubernetesClient client) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     List<StatefulSet> live =
@@ -41,7 +41,7 @@ public final class WarehouseProblems {
                     .reduce((one, other) -> one + "\n" + other));
   }
 
-  /** The same with its objects as they were last seen. Pure. */
+  /** Validates a Warehouse against its observed objects. Performs no I/O. */
   static Optional<String> find(Warehouse warehouse, Observed seen) {
     List<String> problems = new ArrayList<>(WarehouseValidation.problems(warehouse));
     WarehouseDisks.of(warehouse).forEach(disks -> disks.problem(seen).ifPresent(problems::add));
