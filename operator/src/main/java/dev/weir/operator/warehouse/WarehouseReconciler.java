@@ -54,7 +54,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes Warehouses true: dereference, validate, build, apply, status. */
+/** Reconciles Warehouses: dereference, validate, build, apply, status. */
 @ControllerConfiguration(name = "warehouse", fieldManager = Labels.OPERATOR)
 public final class WarehouseReconciler implements Reconciler<Warehouse> {
   private static final List<Class<? extends HasMetadata>> MADE =
@@ -68,13 +68,13 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
           Deployment.class,
           Ingress.class);
 
-  /** Until the catalog's group, which no watch tells of, is asked again. */
+  /** The polling interval while the meta group is changing. No watch reports its state. */
   private static final Duration GROUP_CHANGES = Duration.ofSeconds(2);
 
-  /** The same where nothing is to be done: a disk may be lost without a pod that restarts. */
+  /** The polling interval for a settled meta group. A volume can be lost without a pod restart. */
   private static final Duration GROUP_SETTLED = Duration.ofSeconds(30);
 
-  /** Until Secrets of somebody else's, which are not watched, are looked for again. */
+  /** The polling interval for missing user-provided Secrets, which are not watched. */
   private static final Duration SECRETS_MISSING = Duration.ofSeconds(10);
 
   private final OperatorConfig config;
@@ -85,10 +85,10 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   private final InstantSource clock;
 
   /**
-   * @param group reaches the catalog's pods
-   * @param workers decides how many pods there are for jobs
-   * @param transitions tell people what becomes of a Warehouse
-   * @param clock says when certificates are renewed
+   * @param group calls the meta pods
+   * @param workers decides the number of worker pods
+   * @param transitions records condition changes as events
+   * @param clock determines when certificates are renewed
    */
   public WarehouseReconciler(
       OperatorConfig config,
@@ -187,7 +187,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
     Observed objects =
         applier.apply(
             model.labels(), desired, seen, object -> UpgradeOrder.waits(names, waiting, object));
-    // The status that the group exists is stored before anything else is done to the group.
+    // Change the membership only after the status has recorded that the group exists.
     if (!membership.settled() && !membership.members().isEmpty() && founded(warehouse)) {
       group.change(names, pass.orElseThrow(), membership.members(), answers);
     }
@@ -197,7 +197,10 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
         membership.settled() && settingsStored ? GROUP_SETTLED : GROUP_CHANGES);
   }
 
-  /** Pods for jobs: the fewest until there are some, then as the jobs want. */
+  /**
+   * Returns the desired number of worker pods: the minimum until the Deployment exists, then the
+   * autoscaler's decision.
+   */
   private int workers(Warehouse warehouse, Observed seen) {
     int fewest = WarehouseModel.workersMin(warehouse);
     WarehouseNames names = WarehouseNames.of(warehouse);
@@ -217,8 +220,9 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   }
 
   /**
-   * Pods that the catalog has been given so far. While its StatefulSet is made anew, the status
-   * tells: fewer must not come back than the group has members.
+   * Returns the current number of meta replicas. While the StatefulSet is being recreated, uses the
+   * count in the status, so that the set does not come back with fewer pods than the group has
+   * members.
    */
   private static int pods(Warehouse warehouse, Observed seen) {
     return seen.find(StatefulSet.class, WarehouseNames.of(warehouse).meta())

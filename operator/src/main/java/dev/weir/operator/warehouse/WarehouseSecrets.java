@@ -26,8 +26,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Secrets that the operator makes for a Warehouse: once, and never written again, so that
- * whoever holds a token keeps it. What is applied later is their metadata alone.
+ * Generates the Secrets of a Warehouse. Their data is written once and never changed, so that
+ * issued tokens stay valid; later reconciles apply only their metadata.
  */
 final class WarehouseSecrets {
   static final String TOKEN = "token";
@@ -35,13 +35,13 @@ final class WarehouseSecrets {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /**
-   * One of them.
+   * The specification of a generated Secret.
    *
-   * @param component that it belongs to
-   * @param name of the Secret
-   * @param fixed entries that are no secret
-   * @param random keys of entries of 256 random bits
-   * @param opensData whether what outlives the Warehouse cannot be read without it
+   * @param component the component that it belongs to
+   * @param name the Secret's name
+   * @param fixed the entries with fixed, non-secret values
+   * @param random the keys of the entries that get 256 random bits
+   * @param opensData whether the Secret is needed to read data that outlives the Warehouse
    */
   record Wanted(
       String component,
@@ -91,7 +91,10 @@ final class WarehouseSecrets {
     return wanted;
   }
 
-  /** What the parts show one another; empty before the Secret is made. */
+  /**
+   * Returns the token that components present to one another, or empty if its Secret does not exist
+   * yet.
+   */
   static Optional<PartToken> parts(WarehouseNames names, Observed seen) {
     return seen.find(Secret.class, names.partsSecret())
         .map(Secret::getData)
@@ -112,8 +115,8 @@ final class WarehouseSecrets {
   }
 
   /**
-   * A Secret is empty when its metadata was applied just after the garbage collector deleted it
-   * along with a previous Warehouse of the same name.
+   * Creates a Secret or fills an empty one. A Secret is empty if its metadata was applied just
+   * after the garbage collector deleted it along with a previous Warehouse of the same name.
    */
   private static Secret write(KubernetesClient client, Secret fresh, @Nullable Secret empty) {
     try {
@@ -137,7 +140,7 @@ final class WarehouseSecrets {
     }
   }
 
-  /** A new Secret with fresh randomness and the labels by which it is found again. */
+  /** Builds a Secret with new random values and the labels by which the operator finds it. */
   static Secret fresh(WarehouseModel model, Wanted wanted) {
     Map<String, String> data = new LinkedHashMap<>(wanted.fixed());
     wanted.random().forEach(key -> data.put(key, random()));
@@ -148,7 +151,7 @@ final class WarehouseSecrets {
         .build();
   }
 
-  /** Their metadata as it should be; without entries, which are nobody's to apply. */
+  /** Returns the Secrets with their desired metadata only. Their data is never applied. */
   static List<HasMetadata> metadata(WarehouseModel model) {
     boolean dataStays = model.spec().deletionPolicy() == DeletionPolicy.RETAIN;
     List<HasMetadata> metadata = new ArrayList<>();
@@ -164,7 +167,9 @@ final class WarehouseSecrets {
     return metadata;
   }
 
-  /** Without a dash in front, since Redis would take it for an option. */
+  /**
+   * Returns a random string that does not start with a dash, which Redis would parse as an option.
+   */
   private static String random() {
     byte[] bytes = new byte[RANDOM_BYTES];
     String text;

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a Warehouse from what was observed. Pure but for the time that it is given. */
+/** Builds the status of a Warehouse from the observed state. Performs no I/O. */
 final class WarehouseStatusFactory {
   private final Warehouse warehouse;
   private final @Nullable WarehouseStatus before;
@@ -38,18 +38,21 @@ final class WarehouseStatusFactory {
             now);
   }
 
-  /** The specification cannot be made true. What runs goes on. */
+  /** Returns the status for an invalid spec. Running pods are unaffected. */
   WarehouseStatus refused(String text) {
     conditions.fails(ConditionType.ACCEPTED, Reason.INVALID_SPEC, text);
     return stopped(Reason.INVALID_SPEC, text);
   }
 
-  /** Something that it names is not there. What runs goes on. */
+  /** Returns the status for missing referenced Secrets. Running pods are unaffected. */
   WarehouseStatus unresolved(List<String> missing) {
     return unresolved(Reason.SECRET_NOT_FOUND, missing);
   }
 
-  /** Certificates of the issuer that it names are not there. What runs goes on. */
+  /**
+   * Returns the status while the referenced issuer has not issued the certificates. Running pods
+   * are unaffected.
+   */
   WarehouseStatus unissued(List<String> waited) {
     return unresolved(Reason.REFERENCE_NOT_READY, waited);
   }
@@ -61,25 +64,25 @@ final class WarehouseStatusFactory {
     return stopped(reason, text);
   }
 
-  /** Nothing is to be done. What runs goes on. */
+  /** Returns the status of a paused Warehouse, whose pods keep running. */
   WarehouseStatus paused() {
     Pause.tell(warehouse, before == null ? List.of() : before.conditions(), conditions);
     return kept(null);
   }
 
-  /** Objects could not be written. */
+  /** Returns the status after a failure to write the objects. */
   WarehouseStatus failed(String message) {
     return stopped(Reason.APPLY_FAILED, message);
   }
 
   private WarehouseStatus stopped(Reason reason, String text) {
     conditions
-        .fails(ConditionType.RECONCILING, reason, "nothing is being changed")
+        .fails(ConditionType.RECONCILING, reason, "no changes are in progress")
         .fails(ConditionType.READY, reason, text);
     return kept(text);
   }
 
-  /** With everything but the conditions as it was. */
+  /** Returns the previous status with updated conditions and error. */
   private WarehouseStatus kept(@Nullable String error) {
     return status(
         before == null ? List.of() : before.parts(),
@@ -89,9 +92,9 @@ final class WarehouseStatusFactory {
   }
 
   /**
-   * Everything was written; how far the pods have come.
+   * Returns the status after all objects were applied, based on the rollout progress.
    *
-   * @param waiting parts that get another image after others, with the part that each waits for
+   * @param waiting maps each component whose upgrade is deferred to the component that it waits for
    */
   WarehouseStatus applied(
       WarehouseModel model,
@@ -99,7 +102,7 @@ final class WarehouseStatusFactory {
       MembershipPlan membership,
       Map<String, String> waiting) {
     accept();
-    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "every Secret was found");
+    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "all referenced Secrets exist");
     Map<String, Rollout> rollouts = rollouts(model, objects);
     List<String> behind =
         rollouts.entrySet().stream()
@@ -113,7 +116,7 @@ final class WarehouseStatusFactory {
     if (!membership.settled()) {
       behind.add(membership.message());
     }
-    waiting.forEach((part, other) -> behind.add(part + " gets its new version after " + other));
+    waiting.forEach((part, other) -> behind.add(part + " will be upgraded after " + other));
     boolean rolling =
         !waiting.isEmpty() || rollouts.values().stream().anyMatch(part -> !part.updated());
     boolean degraded =
@@ -123,8 +126,8 @@ final class WarehouseStatusFactory {
     if (behind.isEmpty()) {
       String url = IngressObjects.publicUrl(warehouse);
       conditions
-          .fails(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "nothing is being changed")
-          .holds(ConditionType.READY, Reason.AS_SPECIFIED, "at " + url);
+          .fails(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
+          .holds(ConditionType.READY, Reason.AS_SPECIFIED, "available at " + url);
     } else {
       Reason reason = rolling ? Reason.ROLLING_UPDATE : Reason.PROGRESSING;
       conditions
@@ -138,7 +141,7 @@ final class WarehouseStatusFactory {
       conditions.fails(
           ConditionType.DEGRADED,
           Reason.AS_SPECIFIED,
-          "no part serves with fewer pods than wanted");
+          "no component is running below its desired pod count");
     }
     List<PartStatus> parts =
         rollouts.entrySet().stream()

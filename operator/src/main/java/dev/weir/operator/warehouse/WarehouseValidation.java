@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with a Warehouse that the schema lets pass. Every problem at once, each with an
- * example. Pure.
+ * Validates the parts of a Warehouse spec that the CRD schema does not. Reports all problems at
+ * once, each with an example. Has no side effects.
  */
 final class WarehouseValidation {
-  /** The longest name of an object, that of a pod of the members' Service, has 63 letters. */
+  /** Leaves room for the suffixes of derived object names, which are limited to 63 characters. */
   private static final int NAME_MAX = 40;
 
   private static final Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
@@ -34,7 +34,7 @@ final class WarehouseValidation {
       problems.add(
           "metadata.name: \""
               + name
-              + "\" cannot begin the names of Services; use a letter, then up to "
+              + "\" is not a valid prefix for Service names; use a letter, then up to "
               + (NAME_MAX - 1)
               + " letters, digits and dashes, for example: lake");
     }
@@ -42,21 +42,22 @@ final class WarehouseValidation {
     ExternalService database = spec.database() == null ? null : spec.database().external();
     if (database != null && !DATABASE_URL.matcher(database.url()).matches()) {
       problems.add(
-          "spec.database.external.url: no URL of a PostgreSQL; for example:"
-              + " jdbc:postgresql://postgres.analytics:5432/weir");
+          "spec.database.external.url: not a PostgreSQL JDBC URL; for example: "
+              + "jdbc:postgresql://postgres.analytics:5432/weir");
     }
     ExternalService redis = spec.redis() == null ? null : spec.redis().external();
     if (redis != null && !isRead(() -> RedisConfig.parse(redis.url()))) {
       problems.add(
-          "spec.redis.external.url: no URL of a Redis; for example: redis://redis.analytics:6379, or"
-              + " rediss://redis.analytics:6379 over TLS, redis+sentinel://one:26379,two:26379/mymaster"
-              + " or redis+cluster://one:6379,two:6379");
+          "spec.redis.external.url: not a Redis URL; for example: "
+              + "redis://redis.analytics:6379, or rediss://redis.analytics:6379 over TLS, "
+              + "redis+sentinel://one:26379,two:26379/mymaster or "
+              + "redis+cluster://one:6379,two:6379");
     }
     ExternalService search = spec.search() == null ? null : spec.search().external();
     if (search != null && !isRead(() -> SearchConfig.parse(search.url()))) {
       problems.add(
-          "spec.search.external.url: no URL of an OpenSearch; for example:"
-              + " https://opensearch.analytics:9200");
+          "spec.search.external.url: not an OpenSearch URL; for example: "
+              + "https://opensearch.analytics:9200");
     }
     if (spec.profile() == Profile.PRODUCTION) {
       problems.addAll(missingInProduction(spec));
@@ -77,16 +78,18 @@ final class WarehouseValidation {
     List<String> missing = new ArrayList<>();
     if (spec.storage() == null) {
       missing.add(
-          "spec.storage: name where tables live; for example: {s3: {endpoint:"
-              + " \"https://s3.eu-central-1.amazonaws.com\", region: eu-central-1, bucket: lake,"
-              + " secretRef: {name: lake-s3}}}");
+          "spec.storage: profile Production requires explicit table storage; for "
+              + "example: {s3: {endpoint: \"https://s3.eu-central-1.amazonaws.com\", region: "
+              + "eu-central-1, bucket: lake, secretRef: {name: lake-s3}}}");
     } else if (spec.storage().managed() != null && spec.storage().managed().replicas() < 4) {
       missing.add(
-          "spec.storage.managed.replicas: fewer than 4 pods cannot repair what one loses; for"
-              + " example: 4");
+          "spec.storage.managed.replicas: profile Production requires at least 4 pods "
+              + "to recover the data of a lost pod; for example: 4");
     }
     if (spec.meta().replicas() < 3) {
-      missing.add("spec.meta.replicas: one member is lost with its machine; for example: 3");
+      missing.add(
+          "spec.meta.replicas: profile Production requires at least 3 members to survive "
+              + "the loss of a node; for example: 3");
     }
     addUnlessExternal(
         missing,
@@ -98,8 +101,8 @@ final class WarehouseValidation {
         && spec.database().external() != null
         && spec.database().external().secretRef() == null) {
       missing.add(
-          "spec.database.external.secretRef: the database would be open to anybody; for example:"
-              + " {name: lake-postgres}");
+          "spec.database.external.secretRef: profile Production requires database "
+              + "credentials; for example: {name: lake-postgres}");
     }
     addUnlessExternal(
         missing,
@@ -112,12 +115,13 @@ final class WarehouseValidation {
   private static void addUnlessExternal(
       List<String> missing, String path, @Nullable ServiceSettings service, String example) {
     if (service == null) {
-      missing.add(path + ": name one that is there; for example: " + example);
+      missing.add(
+          path + ": profile Production requires an external service; for example: " + example);
     } else if (service.external() == null) {
       missing.add(
           path
-              + ".managed: the single pod that the operator would run is not to be relied upon;"
-              + " name one that is there, for example: "
+              + ".managed: a single managed pod is not reliable enough for profile "
+              + "Production; specify an external service, for example: "
               + example);
     }
   }

@@ -19,17 +19,18 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Watches the Warehouses that resources of another kind name. */
+/** Watches the Warehouses that resources of another kind reference. */
 public final class WarehouseWatch {
   private static final String INDEX = "warehouse";
 
   private WarehouseWatch() {}
 
   /**
-   * Reconciles who names a Warehouse when that comes, goes, or changes so that it matters.
+   * Reconciles the resources that reference a Warehouse when it is created, deleted or changed in a
+   * relevant way.
    *
-   * @param named name of the Warehouse of a resource
-   * @param matters of the Warehouse as it is now and as it was
+   * @param named returns the name of a resource's Warehouse
+   * @param matters tests the new and the old Warehouse for a relevant change
    */
   public static <P extends WeirResource<?, ?>> EventSource<Warehouse, P> of(
       EventSourceContext<P> context,
@@ -55,8 +56,8 @@ public final class WarehouseWatch {
   }
 
   /**
-   * Reconciles the resources that name a Warehouse when one of its Secrets changes. Requires the
-   * index that {@link #of} adds.
+   * Reconciles the resources that reference a Warehouse when one of its Secrets changes. Requires
+   * the index that {@link #of} adds.
    */
   public static <P extends WeirResource<?, ?>> EventSource<Secret, P> ofSecrets(
       EventSourceContext<P> context, Function<P, String> named) {
@@ -93,12 +94,12 @@ public final class WarehouseWatch {
     return namespace + "/" + name;
   }
 
-  /** Whether its specification is another. */
+  /** Returns whether the Warehouse's spec changed. */
   public static boolean isOtherSpecification(Warehouse now, Warehouse before) {
     return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration());
   }
 
-  /** Whether it began or ceased to take requests. */
+  /** Returns whether the Warehouse started or stopped serving requests. */
   public static boolean isOtherwiseServing(Warehouse now, Warehouse before) {
     return Serving.of(now) != Serving.of(before);
   }

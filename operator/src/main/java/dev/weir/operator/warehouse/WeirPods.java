@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the pods of all roles have in common. Pure. */
+/** The pod configuration that all Weir roles share. Has no side effects. */
 public final class WeirPods {
-  /** Where a pod writes. */
+  /** The data directory in a pod. */
   public static final String DATA_FOLDER = "/var/lib/weir";
 
   private static final Map<String, String> TLS_FILES =
@@ -27,9 +27,9 @@ public final class WeirPods {
   private WeirPods() {}
 
   /**
-   * A pod of Weir's own program.
+   * Starts building a pod that runs the Weir server.
    *
-   * @param role which is its component too
+   * @param role the server role, which is also the component name
    */
   public static PartPod of(
       String role, Warehouse warehouse, OperatorConfig config, PodSettings settings) {
@@ -55,7 +55,9 @@ public final class WeirPods {
         .probedAsWeir(PodEnvironment.HTTP_PORT);
   }
 
-  /** Whose certificate a pod shows: workers are web servers to all whom they ask. */
+  /**
+   * Returns the holder of the certificate that a role presents. Workers use the web certificate.
+   */
   private static String holder(String role) {
     return role.equals(WarehouseNames.WORKER) ? WarehouseNames.WEB : role;
   }
@@ -64,7 +66,10 @@ public final class WeirPods {
     return of(role, model.warehouse(), model.config(), settings);
   }
 
-  /** Gives it the secrets of databases outside, which follow the Connections without a restart. */
+  /**
+   * Mounts the credentials of external databases, which follow changes to Connections without a
+   * restart.
+   */
   public static void connections(PartPod pod, Warehouse warehouse) {
     PartPod unused =
         pod.environment(PodEnvironment.SECRETS, PodEnvironment.SECRETS_FOLDER)
@@ -75,7 +80,7 @@ public final class WeirPods {
                 Map.of());
   }
 
-  /** Gives it the first administrator's token. */
+  /** Mounts the initial administrator token. */
   static void admin(PartPod pod, WarehouseModel model) {
     SecretKeyRef given = AdminToken.of(model.warehouse());
     PartPod unused =

@@ -1,6 +1,6 @@
 /**
- * Makes Warehouses true: dereference, validate, build, apply, status. Only the reconciler and what
- * it dereferences with know an API server; validation and building are pure.
+ * Reconciles Warehouses: dereference, validate, build, apply, status. Only the reconciler and its
+ * lookups call the API server; validation and building are pure functions.
  */
 @NullMarked
 package dev.weir.operator.warehouse;
