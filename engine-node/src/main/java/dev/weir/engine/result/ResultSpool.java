@@ -1,27 +1,28 @@
 package dev.weir.engine.result;
 
-/** Where results are kept until they expire. Bounded in bytes. Thread-safe. */
+/** Stores query results until they expire. Bounded in bytes. Thread-safe. */
 public interface ResultSpool {
 
   /**
-   * A writer for the result of one query.
+   * Opens a writer for the result of one query.
    *
-   * @param queryId names the file when the result outgrows memory
-   * @param bytesMax more Arrow bytes than that are refused with RESULT_TOO_LARGE
+   * @param queryId names the file if the result is too large for memory
+   * @param bytesMax size limit in Arrow bytes; exceeding it fails with RESULT_TOO_LARGE
    */
   ResultWriter open(String queryId, long bytesMax);
 
-  /** Takes the batches of one result. Used by one thread. */
+  /** Receives the batches of one result. Not thread-safe. */
   interface ResultWriter extends BatchSink, AutoCloseable {
 
     /**
-     * The result, with one reference that the caller owns. Once, after the last batch.
+     * Completes the result and returns a reference that the caller must close. Must be called once,
+     * after the last batch.
      *
-     * @param truncated whether rows were left out
+     * @param truncated whether rows were omitted
      */
     StoredResult finish(boolean truncated) throws java.io.IOException;
 
-    /** Forgets what was written, unless {@link #finish} was called. */
+    /** Discards the written data, unless {@link #finish} was called. */
     @Override
     void close();
   }

@@ -20,8 +20,8 @@ import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
- * The results that a node keeps, within the limits of its configuration: small ones in memory, the
- * others in a folder that is wiped at start and at close. Thread-safe.
+ * Stores a node's query results within the configured limits: small results in memory, the rest in
+ * a directory that is emptied at startup and on close. Thread-safe.
  */
 public final class ResultStore implements ResultSpool, AutoCloseable {
   private static final long SWEEPS_PER_LIFETIME = 20;
@@ -46,10 +46,10 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   }
 
   /**
-   * Opens the store over an empty folder, which is made or wiped.
+   * Opens the store, creating or emptying its directory.
    *
-   * @param parent allocator of what is read; stays with the caller
-   * @param clock by which results expire
+   * @param parent allocates the batches that are read; the caller retains ownership
+   * @param clock determines when results expire
    */
   public static ResultStore open(
       ResultStoreConfig config, BufferAllocator parent, InstantSource clock) throws IOException {
@@ -72,7 +72,10 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
         config.columnsMax());
   }
 
-  /** Expires what is too old or too much. Called from time to time and when much is new. */
+  /**
+   * Expires results that exceed the age, size or count limits. Called periodically and after
+   * substantial additions.
+   */
   public void sweep() {
     due.done();
     long oldest = millis() - config.lifetimeMillis();
@@ -82,7 +85,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     shrink(r -> true, r -> 1, config.resultsMax());
   }
 
-  /** Expires everything and empties the folder. */
+  /** Expires all results and empties the directory. */
   @Override
   public void close() {
     sweeper.shutdownNow();
@@ -106,7 +109,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     return result;
   }
 
-  /** A result takes more memory than when it was kept. */
+  /** Records that a stored result now uses more memory. */
   void grew(long heapBytes) {
     due.grew(heapBytes);
   }
@@ -138,7 +141,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
       result.stored().copyTo(file);
       result.moveTo(file.seal());
     } catch (IOException failure) {
-      // Memory has to be given back even when the disk does not take it.
+      // The memory must be freed even if the result cannot be written to disk.
       result.expire();
     }
   }
@@ -162,7 +165,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   }
 
   private List<SpooledResult> leastRecentlyUsedFirst(Predicate<SpooledResult> which) {
-    // They are used while this sorts them.
+    // Snapshot the access times, because they change concurrently during the sort.
     record Use(SpooledResult result, long millis) {}
     return results.stream()
         .filter(which)
@@ -172,7 +175,10 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
         .toList();
   }
 
-  /** The number keeps files apart: a name may not be free yet when a query runs again. */
+  /**
+   * Returns a unique file path. The counter is needed because a retried query's previous file may
+   * still exist.
+   */
   private Path newFile(String name) {
     return config.folder().resolve(name + "-" + fileNumbers.incrementAndGet() + SUFFIX);
   }

@@ -3,17 +3,17 @@ package dev.weir.engine.result;
 import java.nio.file.Path;
 
 /**
- * The limits of the results that a node keeps.
+ * The limits on the results that a node stores.
  *
- * @param folder for results that do not stay in memory; wiped at start
- * @param resultBytesMax of one result, as Arrow
- * @param columnsMax of one result
- * @param heapBytesPerResult a result up to this size is kept in memory
- * @param heapBytesTotal of all results in memory; the least recently used move to the folder
- * @param diskBytesTotal of all results in the folder; the least recently used expire
- * @param diskReserveBytes that results leave free on their disk
- * @param resultsMax number of results; the least recently used expire
- * @param lifetimeMillis after which a result expires that nobody has read
+ * @param folder directory for results that are not held in memory; emptied at startup
+ * @param resultBytesMax maximum size of one result, in Arrow bytes
+ * @param columnsMax maximum number of columns of one result
+ * @param heapBytesPerResult results up to this size are held in memory
+ * @param heapBytesTotal limit on all results in memory; the least recently used move to disk
+ * @param diskBytesTotal limit on all results on disk; the least recently used expire
+ * @param diskReserveBytes disk space that results must leave free
+ * @param resultsMax maximum number of results; the least recently used expire
+ * @param lifetimeMillis time without a read after which a result expires
  */
 public record ResultStoreConfig(
     Path folder,
@@ -28,7 +28,7 @@ public record ResultStoreConfig(
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
 
-  /** What suits a laptop. */
+  /** Returns limits that suit standalone mode. */
   public static ResultStoreConfig defaults(Path folder) {
     return new ResultStoreConfig(
         folder, 4 * GIB, 10_000, 2 * MIB, 64 * MIB, 16 * GIB, 512 * MIB, 10_000, 3_600_000);

@@ -35,21 +35,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Results in the object store, where the next start of a gateway finds them, and the other gateways
- * do. Their names say all that they depend on, so they are right for as long as they are there.
- * Whatever is the matter with the store costs a result, never a query. Thread-safe.
+ * A result cache in the object store, shared among gateways and across restarts. An entry's name is
+ * derived from all inputs of the result, so entries are never stale. A failure of the object store
+ * causes a cache miss, never a query failure. Thread-safe.
  */
 public final class SharedResults implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedResults.class);
   private static final String FOLDER = "results/";
 
-  /** What others have written is seen as late as that. */
+  /** Listing interval, which bounds how long entries from other gateways remain invisible. */
   private static final Duration LOOKED_EVERY = Duration.ofSeconds(30);
 
-  /** So long the first queries wait to know what is there. */
+  /** How long queries after startup wait for the first listing. */
   private static final long FIRST_LOOK_SECONDS = 1;
 
-  /** Nobody asks for older ones, and they may hold rows that were deleted since. */
+  /** Older entries are rarely requested and may contain rows that have since been deleted. */
   private static final Duration AGE_MAX = Duration.ofDays(7);
 
   private static final int RESULTS_MAX = 20_000;
@@ -59,10 +59,10 @@ public final class SharedResults implements AutoCloseable {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /**
-   * A result that was there.
+   * A cache hit.
    *
-   * @param result with a reference for the caller
-   * @param stats of the run that made it
+   * @param result the result, which the caller must close
+   * @param stats statistics of the execution that produced the result
    */
   public record Found(StoredResult result, QueryStats stats) {}
 
@@ -99,11 +99,11 @@ public final class SharedResults implements AutoCloseable {
   }
 
   /**
-   * Opens them.
+   * Opens the cache.
    *
-   * @param spool where those are kept that are read
-   * @param bytesMax of all of them; beyond it the oldest are deleted
-   * @param program names the program that makes them: another one may answer otherwise
+   * @param spool stores local copies of the results that are read
+   * @param bytesMax limit on the total size, beyond which the oldest entries are deleted
+   * @param program identifies the engine build, because another build may produce different results
    */
   public static SharedResults open(
       ObjectStore store,
@@ -118,7 +118,7 @@ public final class SharedResults implements AutoCloseable {
     return results;
   }
 
-  /** The result of that name; null when there is none, or none that can be read. */
+  /** Returns the named result, or null if it is absent or unreadable. */
   public @Nullable Found find(String name) {
     try {
       boolean ignored = looked.await(FIRST_LOOK_SECONDS, TimeUnit.SECONDS);
@@ -139,7 +139,7 @@ public final class SharedResults implements AutoCloseable {
         ResultWriter copy = spool.open(name, bytesMax)) {
       int length = in.readInt();
       if (length < 0 || length > HEADER_BYTES_MAX) {
-        throw new IOException("no result");
+        throw new IOException("invalid header in a shared result");
       }
       QueryStats stats = JSON.readValue(in.readNBytes(length), QueryStats.class);
       try (ArrowStreamReader reader = new ArrowStreamReader(in, allocator)) {
@@ -152,7 +152,7 @@ public final class SharedResults implements AutoCloseable {
     }
   }
 
-  /** Has a result written, unless it is there or too much is waiting. Returns at once. */
+  /** Writes a result asynchronously, unless it is already stored or the write queue is full. */
   public void offer(String name, StoredResult result, QueryStats stats) {
     if (!known.add(name)) {
       return;
@@ -187,7 +187,7 @@ public final class SharedResults implements AutoCloseable {
     }
   }
 
-  /** Finds out what is there, and deletes what is too old or too much. */
+  /** Lists the stored entries and deletes those that exceed the age, size or count limits. */
   private void look() {
     try {
       Set<String> before = new HashSet<>(known);
@@ -207,7 +207,8 @@ public final class SharedResults implements AutoCloseable {
           before.remove(name);
         }
       }
-      // Those that are being written are not listed yet: they are missed once, and made again.
+      // This also drops entries that are still being written, which costs at most one cache miss
+      // each.
       known.removeAll(before);
       store.delete(surplus);
     } catch (IOException | RuntimeException e) {
@@ -230,7 +231,7 @@ public final class SharedResults implements AutoCloseable {
     }
   }
 
-  /** Stops. Results that wait to be written are not. */
+  /** Stops the background threads and discards pending writes. */
   @Override
   public void close() {
     timer.shutdownNow();

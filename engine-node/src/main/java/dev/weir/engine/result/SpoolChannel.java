@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the bytes of one result: in memory until they are too many, then in a file. */
+/** Buffers the bytes of one result in memory, and spills them to a file beyond a threshold. */
 final class SpoolChannel implements WritableByteChannel {
   private static final long SPACE_CHECK_BYTES = 64L << 20;
 
@@ -27,8 +27,10 @@ final class SpoolChannel implements WritableByteChannel {
   private boolean open = true;
 
   /**
-   * @param bytesMax more is refused
-   * @param heapBytesMax more goes to the file; -1: everything does
+   * Creates the channel.
+   *
+   * @param bytesMax size limit of the result
+   * @param heapBytesMax size above which the result spills to the file; -1 to always use the file
    */
   SpoolChannel(ResultStoreConfig limits, Path file, long bytesMax, long heapBytesMax) {
     this.limits = limits;
@@ -37,7 +39,7 @@ final class SpoolChannel implements WritableByteChannel {
     this.file = file;
   }
 
-  /** Bytes so far. */
+  /** Returns the number of bytes written. */
   long size() {
     return size;
   }
@@ -49,7 +51,8 @@ final class SpoolChannel implements WritableByteChannel {
       throw new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
           "The result is larger than " + bytesMax + " bytes.",
-          "Aggregate or add a LIMIT, or read it through Flight SQL, which streams without a limit.");
+          "Aggregate the rows, add a LIMIT, or read the result through Flight SQL, "
+              + "which streams without a size limit.");
     }
     if (heap != null && size + length > heapBytesMax) {
       spill(heap);
@@ -66,7 +69,7 @@ final class SpoolChannel implements WritableByteChannel {
     return length;
   }
 
-  /** What was written; this object is done. */
+  /** Closes the channel and returns the written bytes. */
   StoredBytes seal() {
     open = false;
     if (heap != null) {
@@ -85,7 +88,7 @@ final class SpoolChannel implements WritableByteChannel {
     return open;
   }
 
-  /** Gives up what was written and not sealed. */
+  /** Discards the written bytes unless they were sealed. */
   @Override
   public void close() {
     open = false;
@@ -128,8 +131,9 @@ final class SpoolChannel implements WritableByteChannel {
     if (free < limits.diskReserveBytes()) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
-          "The result does not fit the disk of the results folder: " + free + " bytes are free.",
-          "Free some space, or read the result through Flight SQL, which keeps nothing on disk.");
+          "There is not enough disk space in the results directory: " + free + " bytes are free.",
+          "Free up disk space, or read the result through Flight SQL, which stores "
+              + "nothing on disk.");
     }
   }
 }

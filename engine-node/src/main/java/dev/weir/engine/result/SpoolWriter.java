@@ -14,7 +14,9 @@ import org.apache.arrow.vector.ipc.message.MessageSerializer;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the batches of one result as an Arrow IPC stream, and where each of them begins. */
+/**
+ * Writes the batches of one result as an Arrow IPC stream and records the position of each batch.
+ */
 final class SpoolWriter implements ResultSpool.ResultWriter {
   private static final int END_OF_STREAM = 0;
 
@@ -39,8 +41,8 @@ final class SpoolWriter implements ResultSpool.ResultWriter {
     if (columns > columnsMax) {
       throw new WeirException(
           ErrorCode.TOO_MANY_COLUMNS,
-          "The result has " + columns + " columns; " + columnsMax + " are the limit.",
-          "Name the columns that are needed instead of *.");
+          "The result has " + columns + " columns; the limit is " + columnsMax + ".",
+          "Select only the columns that you need instead of *.");
     }
     schema = resultSchema;
     MessageSerializer.serialize(out, resultSchema);

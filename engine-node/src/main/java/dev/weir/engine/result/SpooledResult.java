@@ -20,14 +20,14 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A result of a {@link ResultStore}. Beside its owners the store may end it, when it expires;
- * reading then fails with QUERY_NOT_FOUND.
+ * A result held by a {@link ResultStore}. The store may expire it even while references remain;
+ * reads then fail with QUERY_NOT_FOUND.
  */
 final class SpooledResult implements StoredResult {
-  /** A result up to this size keeps its JSON: charts ask for the same bytes again and again. */
+  /** Results up to this size cache their JSON encoding, because charts request it repeatedly. */
   private static final long JSON_KEPT_BYTES_MAX = 256 * 1024;
 
-  /** Marker and length that come before the metadata of a message. */
+  /** Size of the continuation marker and length that precede an IPC message's metadata. */
   private static final int MESSAGE_PREFIX_BYTES = 8;
 
   private final ResultStore store;
@@ -94,7 +94,7 @@ final class SpooledResult implements StoredResult {
     return truncated;
   }
 
-  /** Whether it can be read: false once it has expired or lost its last owner. */
+  /** Returns whether the result is readable: it has not expired and still has an owner. */
   synchronized boolean isLive() {
     return !expired && owners > 0;
   }
@@ -174,7 +174,7 @@ final class SpooledResult implements StoredResult {
     return lastUsedMillis;
   }
 
-  /** Moves the bytes out of memory. Those who are reading the old ones may go on. */
+  /** Replaces the in-memory bytes with a file. Reads in progress continue on the old bytes. */
   void moveTo(StoredBytes file) {
     boolean late;
     synchronized (this) {

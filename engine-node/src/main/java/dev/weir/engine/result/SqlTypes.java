@@ -18,15 +18,15 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SQL type names and Arrow fields, both ways. The engine's Arrow export loses names (HUGEINT
- * becomes a decimal, UUID a string), so the name travels in the field's metadata under the key that
- * Flight SQL has for it.
+ * Converts between SQL type names and Arrow fields. DuckDB's Arrow export loses type names (HUGEINT
+ * becomes a decimal, UUID a string), so the name is carried in the field's metadata under Flight
+ * SQL's key.
  */
 public final class SqlTypes {
-  /** Metadata key of Flight SQL for the name of a column's type. */
+  /** Flight SQL's metadata key for a column's type name. */
   public static final String TYPE_NAME = "ARROW:FLIGHT:SQL:TYPE_NAME";
 
-  /** The element of a list, which the engine names differently from release to release. */
+  /** Fixed name of a list's element field, which DuckDB names differently across releases. */
   private static final String LIST_ELEMENT = "element";
 
   private static final String EXTENSION_NAME = "ARROW:extension:name";
@@ -34,13 +34,15 @@ public final class SqlTypes {
 
   private SqlTypes() {}
 
-  /** The SQL type of a field: the name in its metadata, otherwise what its Arrow type means. */
+  /**
+   * Returns a field's SQL type: the name in its metadata, or else the equivalent of its Arrow type.
+   */
   public static String nameOf(Field field) {
     String known = field.getMetadata().get(TYPE_NAME);
     return known != null ? known : ArrowTypeNames.nameOf(field);
   }
 
-  /** The columns of a result with that schema. */
+  /** Returns the result columns of a schema. */
   public static List<ResultColumn> columnsOf(Schema schema) {
     List<ResultColumn> columns = new ArrayList<>();
     for (Field field : schema.getFields()) {
@@ -49,7 +51,7 @@ public final class SqlTypes {
     return columns;
   }
 
-  /** The schema that a result with these columns is streamed with. */
+  /** Returns the Arrow schema with which a result with these columns is streamed. */
   public static Schema schemaOf(List<ResultColumn> columns) {
     List<Field> fields = new ArrayList<>();
     for (ResultColumn column : columns) {
@@ -59,20 +61,21 @@ public final class SqlTypes {
   }
 
   /**
-   * The Arrow field of a column of that type. Nullable, because the engine never promises more.
+   * Returns the Arrow field for a column. It is always nullable, because DuckDB does not report
+   * non-null result columns.
    *
-   * @param sqlType as {@code DESCRIBE} prints it; an unknown one becomes text
+   * @param sqlType as printed by {@code DESCRIBE}; an unknown type maps to a string
    */
   public static Field fieldOf(String name, String sqlType) {
     return field(name, SqlType.parseLenient(sqlType), true);
   }
 
   /**
-   * The field as it is streamed: under its SQL name, without dictionaries, and with instants in UTC
-   * whatever the engine's session calls that zone.
+   * Returns the field as streamed to clients: with its SQL type name, without dictionary encoding,
+   * and with instants in UTC regardless of the session's time zone.
    *
-   * @param exported as the engine exported it
-   * @param sqlType null when the engine did not name it
+   * @param exported the field as exported by DuckDB
+   * @param sqlType null if DuckDB reported no type name
    */
   static Field published(Field exported, @Nullable SqlType sqlType) {
     return published(exported.getName(), exported, sqlType);
@@ -93,7 +96,7 @@ public final class SqlTypes {
     }
     Map<String, String> metadata = new HashMap<>(exported.getMetadata());
     if ("arrow.opaque".equals(metadata.get(EXTENSION_NAME))) {
-      // It says in another way what the type name says, and makes some clients give up.
+      // The extension type duplicates the type name, and some clients reject it.
       metadata.remove(EXTENSION_NAME);
       metadata.remove(EXTENSION_METADATA);
     }
@@ -112,7 +115,7 @@ public final class SqlTypes {
       return null;
     }
     if (type.kind().equals("MAP") && parent.getType() instanceof ArrowType.Map) {
-      // The entries struct in between has no SQL name: it is described by the map itself.
+      // The intermediate entries struct has no SQL name; its members are the map's key and value.
       return new SqlType("STRUCT", "STRUCT", List.of(), type.members());
     }
     return index < type.members().size() ? type.member(index) : null;

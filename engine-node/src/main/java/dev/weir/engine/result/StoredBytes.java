@@ -9,21 +9,21 @@ import org.apache.arrow.memory.BufferAllocator;
 /** The bytes of a finished result, in memory or in a file. Immutable, thread-safe. */
 interface StoredBytes {
 
-  /** Bytes of memory of the Java heap that it takes. */
+  /** Returns the Java heap memory used. */
   long heapBytes();
 
-  /** Bytes of disk that it takes. */
+  /** Returns the disk space used. */
   long diskBytes();
 
-  /** A copy of a short stretch, as a message's metadata is. */
+  /** Reads a short range, such as the metadata of an IPC message. */
   ByteBuffer read(long from, int length) throws IOException;
 
-  /** A stretch as an Arrow buffer, which the caller releases. */
+  /** Returns a range as an Arrow buffer, which the caller must release. */
   ArrowBuf buffer(long from, long length, BufferAllocator allocator) throws IOException;
 
-  /** Writes everything. */
+  /** Writes all bytes to the channel. */
   void copyTo(WritableByteChannel out) throws IOException;
 
-  /** Gives up the disk. Nobody may read afterwards. */
+  /** Frees the disk space. No reads are allowed afterwards. */
   void delete();
 }

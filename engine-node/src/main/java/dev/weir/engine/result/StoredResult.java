@@ -6,9 +6,9 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * A whole result, kept in memory when small and in a file otherwise. Its bytes never change, so any
- * number of threads may read it at once. Reference counted: the maker holds the first reference,
- * and the memory or file is freed when the last one is closed.
+ * A complete result, stored in memory if small and in a file otherwise. Immutable, so any number of
+ * threads may read it concurrently. Reference counted: the creator holds the first reference, and
+ * the storage is freed when the last reference is closed.
  */
 public interface StoredResult extends AutoCloseable {
 
@@ -16,30 +16,30 @@ public interface StoredResult extends AutoCloseable {
 
   long rowCount();
 
-  /** Bytes that it holds in memory or on disk, as Arrow. */
+  /** Returns the size of the stored Arrow data. */
   long bytes();
 
-  /** Whether rows were left out because of the row limit. */
+  /** Returns whether rows were omitted because of the row limit. */
   boolean truncated();
 
   /**
-   * One more reference, to be closed by the caller.
+   * Adds a reference, which the caller must close.
    *
-   * @throws dev.weir.contracts.error.WeirException QUERY_NOT_FOUND when the last reference was
-   *     closed already
+   * @throws dev.weir.contracts.error.WeirException QUERY_NOT_FOUND if the last reference has
+   *     already been closed
    */
   StoredResult retain();
 
-  /** As {@link dev.weir.contracts.query.QueryHandle#writeJsonRows}. */
+  /** Writes rows as specified by {@link dev.weir.contracts.query.QueryHandle#writeJsonRows}. */
   void writeJsonRows(long offset, int rowsMax, OutputStream out) throws IOException;
 
-  /** The whole result as an Arrow IPC stream. */
+  /** Writes the whole result as an Arrow IPC stream. */
   void writeArrow(OutputStream out) throws IOException;
 
-  /** Gives the whole result to {@code sink}, batch by batch, on the calling thread. */
+  /** Passes the whole result to {@code sink}, batch by batch, on the calling thread. */
   void replay(BatchSink sink) throws IOException;
 
-  /** Closes one reference. */
+  /** Releases one reference. */
   @Override
   void close();
 }

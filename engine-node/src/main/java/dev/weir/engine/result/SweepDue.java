@@ -3,9 +3,9 @@ package dev.weir.engine.result;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Says when so much was added to a result store that its limits have to be looked at again. To look
- * takes a walk over all results, so that doing it for each new one made thousands of small results
- * slow. The limits are overstepped by a sixteenth at most. Thread-safe.
+ * Decides when enough has been added to a result store that its limits must be enforced again. A
+ * sweep visits all results, so sweeping on every addition would be slow with thousands of small
+ * results. The limits are exceeded by at most one sixteenth. Thread-safe.
  */
 final class SweepDue {
   private static final long PARTS = 16;
@@ -19,19 +19,21 @@ final class SweepDue {
     this.config = config;
   }
 
-  /** A result was added; whether it is time. */
+  /** Records an added result and returns whether a sweep is due. */
   boolean added(long heap, long disk) {
     return results.incrementAndGet() > config.resultsMax() / PARTS
         | heapBytes.addAndGet(heap) > config.heapBytesTotal() / PARTS
         | diskBytes.addAndGet(disk) > config.diskBytesTotal() / PARTS;
   }
 
-  /** A result has grown in memory; the next one that is added finds that it is time. */
+  /**
+   * Records that a result has grown in memory, which counts toward the check at the next addition.
+   */
   void grew(long heap) {
     heapBytes.addAndGet(heap);
   }
 
-  /** Everything has been looked at. */
+  /** Resets the counters for a sweep. */
   void done() {
     results.set(0);
     heapBytes.set(0);

@@ -1,4 +1,4 @@
-/** Results on their way to a client: sinks, the spool, JSON. */
+/** Delivery of results to clients: batch sinks, the result spool and JSON encoding. */
 @NullMarked
 package dev.weir.engine.result;
 

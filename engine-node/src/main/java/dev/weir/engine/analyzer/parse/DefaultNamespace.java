@@ -5,9 +5,9 @@ import dev.weir.sql.Token.Kind;
 import java.util.List;
 
 /**
- * Lets people write {@code default.flights} as SHOW TABLES prints it, though the engine's parser
- * takes {@code default} for a key word: it is quoted where it stands in front of a dot and a name.
- * The key word itself never does.
+ * Lets users write {@code default.flights} as SHOW TABLES prints it, although {@code default} is a
+ * keyword in DuckDB. The word is quoted when a dot and a name follow it, which never happens for
+ * the keyword.
  */
 final class DefaultNamespace {
   private static final String WORD = "DEFAULT";
@@ -30,7 +30,10 @@ final class DefaultNamespace {
     return token.isName() || token.isSymbol('*');
   }
 
-  /** Behind AS OF TIMESTAMP '…' stands an alias, which is moved as it is. */
+  /**
+   * Returns whether the token may be the alias after AS OF TIMESTAMP '…', which the time travel
+   * rewrite moves verbatim.
+   */
   private static boolean mayBeAlias(List<Token> tokens, int at) {
     return at > 0 && (tokens.get(at - 1).kind() == Kind.STRING || tokens.get(at - 1).isWord("AS"));
   }

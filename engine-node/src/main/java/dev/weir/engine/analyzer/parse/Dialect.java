@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What Weir's SQL has beyond the engine's: {@code EXPLAIN PIPELINE}, EXPLAIN as part of the
- * protocol, {@code AS OF TIMESTAMP '…'} behind a table, and {@code default} as the name of a
- * namespace. All of it is turned into what the engine's parser reads.
+ * Rewrites Weir's SQL extensions into SQL that DuckDB can parse: {@code EXPLAIN PIPELINE}, EXPLAIN
+ * as an execution mode, {@code AS OF TIMESTAMP '…'} after a table, and {@code default} as a
+ * namespace name.
  *
- * @param mode what is wanted of the query
- * @param query the query for the engine's parser, with blanks where EXPLAIN stood
+ * @param mode whether to run or explain the query
+ * @param query the query for DuckDB's parser, with the EXPLAIN prefix replaced by spaces
  */
 public record Dialect(Mode mode, EditedText query) {
   private static final int LOWER_CASE_BIT = 0x20;
@@ -49,7 +49,7 @@ public record Dialect(Mode mode, EditedText query) {
           "WHERE",
           "WINDOW");
 
-  /** What is wanted of a query. */
+  /** Whether a query is run or explained, and in which form. */
   public enum Mode {
     RUN,
     EXPLAIN,
@@ -57,16 +57,16 @@ public record Dialect(Mode mode, EditedText query) {
     EXPLAIN_PIPELINE
   }
 
-  /** Reads {@code sql}, of which nothing is assumed. */
+  /** Rewrites {@code sql}, which need not be valid. */
   public static Dialect read(String sql) {
     return read(sql, false);
   }
 
   /**
-   * As {@link #read(String)}.
+   * Like {@link #read(String)}, optionally with fallback rewrites.
    *
-   * @param refused whether the engine's parser has refused the statement: then a PIVOT gets its
-   *     {@link PivotLists}, and AT may be the name of a column
+   * @param refused whether DuckDB's parser rejected the statement; if so, PIVOT gets its {@link
+   *     PivotLists} and AT is quoted where it may be a column name
    */
   static Dialect read(String sql, boolean refused) {
     List<Token> head = SqlLexer.tokenize(sql, 0, 2);
@@ -107,7 +107,8 @@ public record Dialect(Mode mode, EditedText query) {
   }
 
   /**
-   * Whether the letters of {@code word}, in lower case, are there. Most statements need no more.
+   * Returns whether the lowercase {@code word} occurs in the text, ignoring case. This check spares
+   * most statements from tokenizing.
    */
   private static boolean mentions(String sql, String word) {
     char first = word.charAt(0);
@@ -120,7 +121,7 @@ public record Dialect(Mode mode, EditedText query) {
     return false;
   }
 
-  /** AT stands in front of a parenthesis or of TIME ZONE, or it is a name. */
+  /** Quotes AT as an identifier unless a parenthesis or TIME ZONE follows it. */
   private static void quoteAt(String sql, List<Token> tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i < tokens.size(); i++) {
       boolean word =
@@ -139,7 +140,7 @@ public record Dialect(Mode mode, EditedText query) {
           && tokens.get(i + 1).isWord("OF")
           && tokens.get(i + 2).isWord("TIMESTAMP")
           && literal.kind() == Kind.STRING) {
-        // The engine wants the alias in front of AT; people write it behind.
+        // DuckDB expects the alias before AT, whereas users write it after AS OF.
         int behind = i + 4;
         if (behind < tokens.size() && tokens.get(behind).isWord("AS")) {
           behind++;

@@ -5,15 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A text with some places replaced, which knows where each place of the new text was in the old
- * one, so that errors point into what the user wrote. Immutable.
+ * Text with some ranges replaced. It maps positions in the edited text back to the original, so
+ * that errors point to the text that the user wrote. Immutable.
  */
 public final class EditedText {
 
   /**
-   * @param start first char that is replaced
-   * @param end behind the last one; equal to {@code start} for an insertion
-   * @param replacement what stands there instead
+   * The replacement of one range.
+   *
+   * @param start index of the first replaced character
+   * @param end end index, exclusive; equal to {@code start} for an insertion
+   * @param replacement the new text
    */
   public record Edit(int start, int end, String replacement) {}
 
@@ -25,7 +27,9 @@ public final class EditedText {
     this.edits = edits;
   }
 
-  /** {@code original} with {@code edits}, which must not overlap and may come in any order. */
+  /**
+   * Applies {@code edits} to {@code original}. The edits may be in any order but must not overlap.
+   */
   public static EditedText of(String original, List<Edit> edits) {
     if (edits.isEmpty()) {
       return new EditedText(original, List.of());
@@ -42,7 +46,9 @@ public final class EditedText {
     return new EditedText(edited.toString(), List.copyOf(ordered));
   }
 
-  /** The same with {@code from} in the replacements, and nowhere else, written as {@code to}. */
+  /**
+   * Returns a copy in which {@code from} is replaced by {@code to}, only within the replacements.
+   */
   public EditedText replacing(String original, String from, String to) {
     return of(
         original,
@@ -51,12 +57,12 @@ public final class EditedText {
             .toList());
   }
 
-  /** The new text. */
+  /** Returns the edited text. */
   public String text() {
     return text;
   }
 
-  /** Where the char at {@code index} of the new text was in the old one. */
+  /** Maps an index in the edited text to its index in the original text. */
   public int toOriginal(int index) {
     int shift = 0;
     for (Edit edit : edits) {

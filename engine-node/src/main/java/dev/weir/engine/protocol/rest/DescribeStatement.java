@@ -4,10 +4,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement to be checked.
+ * A request to validate a statement without running it.
  *
- * @param sql one statement
- * @param namespace where unqualified names are looked up; null: {@code default}
+ * @param sql a single statement
+ * @param namespace the namespace of unqualified names; null for {@code default}
  */
-@Schema(description = "A statement to be checked without running it")
+@Schema(description = "A statement to validate without running it")
 public record DescribeStatement(String sql, @Nullable String namespace) {}

@@ -36,7 +36,10 @@ import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Submit a statement, follow it, page its result, cancel it. */
+/**
+ * The REST endpoint for submitting, following and cancelling statements and for reading their
+ * results.
+ */
 @Path("/api/v1/queries")
 @Produces(MediaType.APPLICATION_JSON)
 @Singleton
@@ -47,7 +50,7 @@ public class QueryEndpoint {
   private static final int LISTED_MAX = 1_000;
   private static final int PAGE_ROWS_MAX = 100_000;
 
-  /** Less than proxies give an answer. */
+  /** Below the response timeout of typical proxies. */
   private static final int WAIT_SECONDS_MAX = 30;
 
   private final QueryGateway gateway;
@@ -56,18 +59,19 @@ public class QueryEndpoint {
     this.gateway = gateway;
   }
 
-  /** Takes a statement and answers at once, while it runs. */
+  /** Submits a statement and responds without waiting for it to finish. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "submitQuery",
-      summary = "Takes a statement and answers while it runs",
+      summary = "Submits a statement and responds without waiting for it to finish",
       description =
-          "With 'async' it becomes a job, which goes on when the server restarts, may take up to a"
-              + " day, and keeps its result for a week. Its id works in every other call.")
+          "With 'async', the statement runs as a background job that survives server "
+              + "restarts, may run for up to a day, and retains its result for a week. The "
+              + "job's ID is accepted by all other query operations.")
   @APIResponse(
       responseCode = "202",
-      description = "The query as it is now",
+      description = "The query's current status",
       content = @Content(schema = @Schema(implementation = QueryStatus.class)))
   public Response submit(
       @Context ContainerRequestContext request,
@@ -83,11 +87,11 @@ public class QueryEndpoint {
     return accepted((async ? gateway.submitInBackground(wanted) : gateway.submit(wanted)).status());
   }
 
-  /** The caller's queries, newest first; everybody's for an administrator. */
+  /** Lists the caller's queries, newest first. Administrators see the queries of all users. */
   @GET
   @Operation(
       operationId = "listQueries",
-      summary = "The caller's queries, newest first; everybody's for an administrator")
+      summary = "Lists the caller's queries, newest first; administrators see all users' queries")
   public List<QueryStatus> list(
       @Context ContainerRequestContext request,
       @QueryParam("limit") @DefaultValue("100") int limit) {
@@ -95,15 +99,16 @@ public class QueryEndpoint {
     return gateway.history(RequestCaller.of(request), limit);
   }
 
-  /** One query as it is now, or at its end when the caller waits for that. */
+  /** Returns a query's status, optionally waiting for the query to finish. */
   @GET
   @Path("/{id}")
   @Operation(
       operationId = "readQuery",
-      summary = "One query as it is now, or at its end when you wait for that",
+      summary = "Returns a query's status, optionally waiting for the query to finish",
       description =
-          "With 'wait' the answer comes as soon as the state is final (SUCCEEDED, FAILED,"
-              + " CANCELLED), and after so many seconds, 0 to 30, in any case.")
+          "With 'wait' (0 to 30 seconds), the response is sent as soon as the query "
+              + "reaches a final state (SUCCEEDED, FAILED, CANCELLED) or the wait time "
+              + "elapses.")
   public QueryStatus read(
       @Context ContainerRequestContext request,
       @PathParam("id") String id,
@@ -117,24 +122,25 @@ public class QueryEndpoint {
       return query.await(Duration.ofSeconds(wait));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is stopping");
+      throw new WeirException(ErrorCode.UNAVAILABLE, "the server is shutting down");
     }
   }
 
-  /** The query as it goes on, the last event being final. */
+  /** Streams a query's status updates until it reaches a final state. */
   @GET
   @Path("/{id}/events")
   @Produces(MediaType.SERVER_SENT_EVENTS)
   @Operation(
       operationId = "followQuery",
-      summary = "The query as it goes on: events 'status' with a QueryStatus, the last one final",
+      summary = "Streams a query's status as 'status' events until the query finishes",
       description =
-          "Server-sent events. Each is 'event: status' with one line 'data:' that holds a"
-              + " QueryStatus as JSON. The first says how the query is now; others follow at every"
-              + " change of state and at most every 100 ms while it runs; the last has a final"
-              + " state (SUCCEEDED, FAILED, CANCELLED), and the stream ends behind it. Events have"
-              + " no ids: who lost the stream asks again and begins with the query as it then is."
-              + " Going away does not stop the query.")
+          "Server-sent events. Each event is 'event: status' with one 'data:' line that"
+              + " holds a QueryStatus as JSON. The first event reports the current status. "
+              + "Further events follow on every state change, and at most every 100 ms while "
+              + "the query runs. The stream ends after an event with a final state "
+              + "(SUCCEEDED, FAILED, CANCELLED). Events have no IDs: a client that reconnects"
+              + " starts again from the current status. Disconnecting does not cancel the "
+              + "query.")
   @APIResponse(
       responseCode = "200",
       description = "One QueryStatus in each event",
@@ -146,18 +152,21 @@ public class QueryEndpoint {
     return stream(new StatusEvents(find(request, id)), MediaType.SERVER_SENT_EVENTS);
   }
 
-  /** Rows of the result; none, and not complete, while it runs. */
+  /**
+   * Returns a page of the result. While the query runs, the page is empty and marked incomplete.
+   */
   @GET
   @Path("/{id}/rows")
   @Produces({MediaType.APPLICATION_JSON, ARROW_STREAM})
   @Operation(
       operationId = "readRows",
-      summary = "Rows of the result; none, and not complete, while the query runs",
+      summary = "Returns result rows; the page is empty and incomplete while the query runs",
       description =
-          "In JSON, integers beyond 2^53 and decimals are strings, as are NaN, Infinity and"
-              + " -Infinity; dates and timestamps are ISO 8601, blobs base64, lists, structs and maps"
-              + " JSON. With 'Accept: application/vnd.apache.arrow.stream' the answer is the whole"
-              + " result, whatever offset and limit are.")
+          "In JSON, integers beyond 2^53, decimals, NaN, Infinity and -Infinity are "
+              + "strings; dates and timestamps are ISO 8601; blobs are base64; lists, structs"
+              + " and maps are nested JSON. With 'Accept: "
+              + "application/vnd.apache.arrow.stream', the response is the whole result, and "
+              + "offset and limit are ignored.")
   @APIResponse(
       responseCode = "200",
       description = "The rows, or the whole result as an Arrow IPC stream",
@@ -184,29 +193,38 @@ public class QueryEndpoint {
     return stream(page, MediaType.APPLICATION_JSON);
   }
 
-  /** Only who names Arrow gets it: a client that accepts anything expects JSON. */
+  /**
+   * Returns whether the client explicitly accepts Arrow. A client that accepts any type expects
+   * JSON.
+   */
   private static boolean wantsArrow(ContainerRequestContext request) {
     return request.getAcceptableMediaTypes().stream()
         .anyMatch(type -> ARROW_STREAM.equals(type.getType() + "/" + type.getSubtype()));
   }
 
-  /** Asks the query to stop. */
+  /** Requests cancellation of a query. */
   @DELETE
   @Path("/{id}")
-  @Operation(operationId = "cancelQuery", summary = "Asks the query to stop, and does not wait")
-  @APIResponse(responseCode = "202", description = "It will be cancelled, unless it ends first")
+  @Operation(
+      operationId = "cancelQuery",
+      summary = "Requests cancellation of a query without waiting for it to stop")
+  @APIResponse(
+      responseCode = "202",
+      description = "The query will be cancelled unless it finishes first")
   public Response cancel(@Context ContainerRequestContext request, @PathParam("id") String id) {
     find(request, id).cancel();
     return Response.accepted().build();
   }
 
-  /** What a statement would do, or why it cannot. */
+  /** Validates and describes a statement without running it. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/describe")
   @Operation(
       operationId = "describeStatement",
-      summary = "What a statement would do, or why it cannot, with line and column")
+      summary =
+          "Describes a statement without running it, or reports its error with line and "
+              + "column")
   public StatementDescription describe(
       @Context ContainerRequestContext request,
       @RequestBody(
@@ -219,20 +237,20 @@ public class QueryEndpoint {
     return gateway.describe(QueryRequests.of(caller, statement));
   }
 
-  /** Has what queries read brought to the nodes that will run them. */
+  /** Prefetches the data files of queries to the nodes that will run them. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/warm")
   @Operation(
       operationId = "warmQueries",
-      summary = "Has what queries read brought to the nodes that will run them",
+      summary = "Prefetches the data files of queries to the nodes that will run them",
       description =
-          "Checks all of them, and answers with an EXPLAIN of each, in their order, which has"
-              + " succeeded as soon as its files are there; 'bytesFetched' says how much had to"
-              + " come.")
+          "Validates all queries, then submits an EXPLAIN of each and returns their "
+              + "statuses in order. Each EXPLAIN succeeds once its files are cached; "
+              + "'bytesFetched' reports how much was downloaded.")
   @APIResponse(
       responseCode = "202",
-      description = "The EXPLAINs as they are now",
+      description = "The current status of each EXPLAIN",
       content =
           @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = QueryStatus.class)))
   public Response warm(
@@ -244,7 +262,8 @@ public class QueryEndpoint {
       throws IOException {
     var caller = RequestCaller.of(request);
     WarmQueries queries = RequestBodies.read(body, WarmQueries.class);
-    // Places in failures are places in what was sent.
+    // Validate the original text first, so that error positions are not shifted by the EXPLAIN
+    // prefix.
     for (DescribeStatement query : QueryRequests.each(queries)) {
       QueryRequests.requireQuery(gateway.describe(QueryRequests.of(caller, query)));
     }
@@ -269,7 +288,7 @@ public class QueryEndpoint {
             () ->
                 new WeirException(
                     ErrorCode.QUERY_NOT_FOUND,
-                    "There is no query '" + id + "', or it has expired.",
+                    "Query '" + id + "' does not exist or has expired.",
                     "Run the statement again."));
   }
 
@@ -281,8 +300,8 @@ public class QueryEndpoint {
     if (value < min || value > max) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'" + name + "' is " + value + ".",
-          "It can be " + min + " to " + max + ".");
+          "The parameter '" + name + "' is out of range: " + value + ".",
+          "Use a value from " + min + " to " + max + ".");
     }
   }
 }

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the bodies of this door mean to the gateway. */
+/** Converts REST request bodies to gateway requests. */
 final class QueryRequests {
-  /** What a REST caller may say that it is; the other kinds are set by the parts themselves. */
+  /**
+   * Origins that a REST caller may claim. The other origins are set only by Weir's own components.
+   */
   private static final Set<String> ORIGINS = Set.of("CONSOLE", "CLI", "REST");
 
-  /** Half of what a cluster lets wait. */
+  /** Half of a cluster's default queue limit. */
   private static final int WARMED_MAX = 100;
 
   private QueryRequests() {}
@@ -60,19 +62,19 @@ final class QueryRequests {
     if (queries == null || queries.isEmpty() || queries.size() > WARMED_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The field 'queries' has no statements, or too many.",
-          "Send 1 to " + WARMED_MAX + ".");
+          "The field 'queries' is empty or has too many statements.",
+          "Send 1 to " + WARMED_MAX + " statements.");
     }
     return queries.stream().map(sql -> new DescribeStatement(sql, body.namespace())).toList();
   }
 
-  /** Only queries read what can be brought before. */
+  /** Rejects statements other than queries, whose data cannot be prefetched. */
   static void requireQuery(StatementDescription statement) {
     if (!statement.kind().equals("SELECT")) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "One of the statements is no query but " + statement.kind() + ".",
-          "Leave it out.");
+          "Only queries can be warmed, but one of the statements is " + statement.kind() + ".",
+          "Remove that statement from 'queries'.");
     }
   }
 
@@ -98,12 +100,15 @@ final class QueryRequests {
   private static String requireSql(@Nullable String sql) {
     if (sql == null || sql.isBlank()) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "The field 'sql' is missing.", "Send one statement.");
+          ErrorCode.BAD_REQUEST, "The field 'sql' is missing.", "Set 'sql' to a single statement.");
     }
     return sql;
   }
 
-  /** JSON has one kind of number; the gateway wants Long, Double or BigDecimal. */
+  /**
+   * Converts JSON parameter values to the types that the gateway expects: Long, Double or
+   * BigDecimal for numbers.
+   */
   private static List<@Nullable Object> parameters(@Nullable List<@Nullable Object> values) {
     List<@Nullable Object> converted = new ArrayList<>();
     for (Object value : values == null ? List.of() : values) {
@@ -123,8 +128,8 @@ final class QueryRequests {
   private static WeirException notScalar() {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "A parameter is a list or an object.",
-        "Parameters are text, numbers, booleans or null; unfold lists into IN (?, ?).");
+        "A parameter value cannot be a list or an object.",
+        "Use strings, numbers, booleans or null. Expand a list into IN (?, ?).");
   }
 
   private static Origin origin(@Nullable String kind) {
@@ -135,7 +140,7 @@ final class QueryRequests {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The origin '" + kind + "' is unknown.",
-          "Leave it out, or send CONSOLE, CLI or REST.");
+          "Omit 'origin', or set it to CONSOLE, CLI or REST.");
     }
     return Origin.of(Origin.Kind.valueOf(kind));
   }
@@ -146,8 +151,8 @@ final class QueryRequests {
     } catch (DateTimeParseException malformed) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'asOf' is not an instant: " + text,
-          "Write it as 2026-01-31T12:00:00Z.",
+          "'asOf' is not a valid ISO 8601 timestamp: " + text,
+          "Use a UTC timestamp such as 2026-01-31T12:00:00Z.",
           malformed);
     }
   }
@@ -155,7 +160,9 @@ final class QueryRequests {
   private static long notNegative(String field, @Nullable Long value) {
     if (value != null && value < 0) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "'" + field + "' is negative.", "Leave it out for the default.");
+          ErrorCode.BAD_REQUEST,
+          "'" + field + "' must not be negative.",
+          "Omit the field to use the default.");
     }
     return value == null ? 0 : value;
   }

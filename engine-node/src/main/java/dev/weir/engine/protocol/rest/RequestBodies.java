@@ -13,11 +13,13 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON bodies of the door, so that a malformed one is answered with its place and a name that
- * is not there with the names that are.
+ * Parses JSON request bodies. Errors report the position of malformed JSON, or the valid field
+ * names for an unknown field.
  */
 final class RequestBodies {
-  /** A statement of 10 MB must get through to be refused by its own limit. */
+  /**
+   * Large enough that a 10 MB statement gets through and is rejected by the statement size limit.
+   */
   private static final int BYTES_MAX = 32 << 20;
 
   private static final ObjectMapper JSON =
@@ -33,26 +35,27 @@ final class RequestBodies {
     if (bytes.length > BYTES_MAX) {
       throw new WeirException(
           ErrorCode.BODY_TOO_LARGE,
-          "The body is larger than " + BYTES_MAX + " bytes.",
-          "Load large data with './weir load' or COPY instead of writing it into a statement.");
+          "The request body is larger than " + BYTES_MAX + " bytes.",
+          "Load large data with './weir load' or COPY instead of embedding it in a "
+              + "statement.");
     }
     try {
       T value = JSON.readValue(bytes, type);
       if (value == null) {
-        throw malformed("The body is null.", null);
+        throw malformed("The request body is null.", null);
       }
       return value;
     } catch (UnrecognizedPropertyException unknown) {
       throw malformed(
-          "There is no field '"
+          "Unknown field '"
               + unknown.getPropertyName()
-              + "'. Fields are: "
+              + "'. Valid fields are: "
               + unknown.getKnownPropertyIds()
               + ".",
           unknown);
     } catch (JsonProcessingException malformed) {
       throw malformed(
-          "The body is not the JSON that is expected: "
+          "The request body is malformed: "
               + malformed.getOriginalMessage()
               + place(malformed.getLocation())
               + ".",
@@ -62,7 +65,7 @@ final class RequestBodies {
 
   private static WeirException malformed(String message, @Nullable JsonProcessingException cause) {
     return new WeirException(
-        ErrorCode.BAD_REQUEST, message, "GET /api/v1/openapi describes every body.", cause);
+        ErrorCode.BAD_REQUEST, message, "See GET /api/v1/openapi for the request schemas.", cause);
   }
 
   private static String place(@Nullable JsonLocation at) {

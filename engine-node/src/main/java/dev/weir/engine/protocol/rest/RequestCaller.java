@@ -5,9 +5,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
-/** Finds the caller that the authentication filter has put into the request. */
+/** Reads the caller that the authentication filter stored in the request. */
 final class RequestCaller {
-  /** Every REST door of Weir agrees on this request property. */
+  /** The request property shared by all of Weir's REST endpoints. */
   private static final String PROPERTY = "weir.caller";
 
   private RequestCaller() {}
@@ -18,7 +18,7 @@ final class RequestCaller {
     }
     throw new WeirException(
         ErrorCode.UNAUTHENTICATED,
-        "The request carries no token.",
+        "The request has no access token.",
         "Send the header 'Authorization: Bearer TOKEN'; './weir token' prints one.");
   }
 }

@@ -6,15 +6,16 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a result. Only its shape: the door writes the rows without making objects of them.
+ * A page of result rows. Only defines the response schema: the endpoint writes rows directly,
+ * without creating instances.
  *
- * @param columns of the result; empty until they are known
- * @param offset of the first row
- * @param rows values in the order of the columns
- * @param rowCount rows of the result so far
+ * @param columns the result's columns; empty until known
+ * @param offset index of the first row
+ * @param rows values in column order
+ * @param rowCount number of result rows so far
  * @param complete whether the query has succeeded, so that {@code rowCount} is final
  */
-@Schema(description = "Rows of a result")
+@Schema(description = "A page of result rows")
 public record ResultPage(
     List<ResultColumn> columns,
     long offset,

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes a {@link ResultPage} around rows that are JSON bytes already. */
+/** Writes a {@link ResultPage} around rows that are already encoded as JSON. */
 final class ResultPages {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
@@ -31,7 +31,7 @@ final class ResultPages {
             + ",\"rows\":";
     LateHead page = new LateHead(head.getBytes(StandardCharsets.UTF_8), out);
     if (status.state().isFinal()) {
-      // Of a query that failed this throws its failure, before the head is out.
+      // For a failed query this throws its error before any of the page is written.
       query.writeJsonRows(offset, limit, page);
     } else {
       page.write("[]".getBytes(StandardCharsets.UTF_8));
@@ -39,7 +39,10 @@ final class ResultPages {
     page.write('}');
   }
 
-  /** Holds the head back until there is a row, so that a failure can still be an error answer. */
+  /**
+   * Defers the start of the page until the first write, so that a failure can still become an error
+   * response.
+   */
   private static final class LateHead extends OutputStream {
     private final byte[] head;
     private final OutputStream out;

@@ -14,13 +14,13 @@ import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.LinkedBlockingDeque;
 
 /**
- * The course of a query as server-sent events. Written by the request's own virtual thread, which
- * waits for news: a client that reads slowly slows down nobody else.
+ * Streams a query's status as server-sent events. The request's own virtual thread waits for
+ * updates and writes them, so a slow client does not delay others.
  */
 final class StatusEvents implements StreamingOutput {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** News that a slow client may have before it; of more, the oldest are left out. */
+  /** Maximum number of updates buffered for a slow client; the oldest are dropped beyond it. */
   private static final int WAITING_MAX = 32;
 
   private final QueryHandle query;
@@ -30,7 +30,7 @@ final class StatusEvents implements StreamingOutput {
     this.query = query;
   }
 
-  /** Ends after the final status, or when the client is found to be gone. */
+  /** Writes events until the final status is sent or the client disconnects. */
   @Override
   public void write(OutputStream out) throws IOException {
     try (QueryHandle.Subscription following = query.follow(this::post)) {
@@ -42,11 +42,13 @@ final class StatusEvents implements StreamingOutput {
       } while (!status.state().isFinal());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the server is stopping");
+      throw new InterruptedIOException("the server is shutting down");
     }
   }
 
-  /** Called by one thread at a time. */
+  /**
+   * Queues an update, dropping the oldest if the buffer is full. Called by one thread at a time.
+   */
   private void post(QueryStatus status) {
     while (!news.offerLast(status)) {
       news.pollFirst();
@@ -54,7 +56,7 @@ final class StatusEvents implements StreamingOutput {
   }
 
   private static String event(QueryStatus status) throws IOException {
-    // JSON has no line breaks outside of its strings, and escapes those inside.
+    // Compact JSON contains no raw line breaks, so it fits on a single data line.
     return "event: status\ndata: "
         + JSON.writeValueAsString(JSON.<ObjectNode>valueToTree(status).without("access"))
         + "\n\n";

@@ -5,19 +5,20 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement to run.
+ * A request to run a statement.
  *
- * @param sql one statement
- * @param parameters values of {@code ?} in order: text, numbers, booleans or null; null: none
- * @param namespace where unqualified names are looked up; null: {@code default}
- * @param cluster name of the ComputeCluster; null: the default one
- * @param asOf ISO 8601 instant that every table is pinned to; null: now
- * @param timeoutMillis until the deadline; null: the limit of the cluster
- * @param rowsMax the result is cut after so many rows; null: the limit of the door
- * @param cache false: neither read nor fill the result cache; null: true
- * @param origin CONSOLE, CLI or REST; null: REST
- * @param async true: it becomes a job, which goes on when the server restarts, may take up to a
- *     day, and keeps its result for a week; null: false
+ * @param sql a single statement
+ * @param parameters values of the {@code ?} placeholders in order: strings, numbers, booleans or
+ *     null; null for none
+ * @param namespace the namespace of unqualified names; null for {@code default}
+ * @param cluster name of the ComputeCluster; null for the default cluster
+ * @param asOf ISO 8601 instant to which every table is pinned; null for now
+ * @param timeoutMillis statement timeout; null for the cluster's limit
+ * @param rowsMax row count at which the result is truncated; null for the server's limit
+ * @param cache false to neither read nor populate the result cache; defaults to true
+ * @param origin CONSOLE, CLI or REST; defaults to REST
+ * @param async true to run as a background job that survives server restarts, may run for up to a
+ *     day and retains its result for a week; defaults to false
  */
 @Schema(description = "A statement to run")
 public record SubmitQuery(

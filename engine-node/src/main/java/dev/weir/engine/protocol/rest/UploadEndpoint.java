@@ -33,8 +33,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files into tables: the body is kept in a file and a COPY of it is submitted, so that loading is a
- * query as any other, with progress, history and cancel.
+ * The REST endpoint for loading files into tables. It stages the body in a file and submits a COPY,
+ * so that a load has progress, history and cancellation like any other query.
  */
 @Path("/api/v1/uploads")
 @Produces(MediaType.APPLICATION_JSON)
@@ -48,20 +48,21 @@ public class UploadEndpoint {
     this.uploads = uploads;
   }
 
-  /** Loads the body into a table, all of it or nothing. */
+  /** Loads the request body into a table atomically. */
   @POST
   @Path("/{table}")
   @Consumes(MediaType.WILDCARD)
   @Operation(
       operationId = "uploadFile",
-      summary = "Loads the body into NAMESPACE.TABLE, all of it or nothing",
+      summary = "Loads the request body into NAMESPACE.TABLE atomically",
       description =
-          "What is not said about the file is found out from it. 'columns' (a,b) says which columns"
-              + " of the table a file without a header has. The answer comes when the whole file"
-              + " was received; how loading it goes on is in the query's 'stats'.")
+          "Options that are not specified are detected from the file. For a file "
+              + "without a header, 'columns' (a,b) lists the table columns that the file "
+              + "contains. The response is sent once the whole file is received; the query's "
+              + "'stats' report the progress of the load.")
   @APIResponse(
       responseCode = "202",
-      description = "The query that loads it, as it is now",
+      description = "The current status of the query that loads the file",
       content = @Content(schema = @Schema(implementation = QueryStatus.class)))
   public Response upload(
       @Context ContainerRequestContext request,
@@ -72,7 +73,7 @@ public class UploadEndpoint {
       @HeaderParam(HttpHeaders.CONTENT_LENGTH) @DefaultValue("-1") long bytes,
       @RequestBody(
               required = true,
-              description = "The file",
+              description = "The file contents",
               content =
                   @Content(
                       mediaType = MediaType.APPLICATION_OCTET_STREAM,
@@ -83,40 +84,41 @@ public class UploadEndpoint {
         uploads.load(sent(request, uri, table, format, fileName, bytes), body));
   }
 
-  /** Says how the body would be loaded. */
+  /** Previews how the request body would be loaded. */
   @POST
   @Path("/preview")
   @Consumes(MediaType.WILDCARD)
   @Operation(
       operationId = "previewFile",
-      summary = "Says how a file would be loaded: its options, columns and first rows",
+      summary = "Previews how a file would be loaded: its options, columns and first rows",
       description =
-          "The body is the file. For CSV and JSON its first part is enough, a megabyte for example:"
-              + " then say partial=true, and a line that is cut at the end is left out. Nothing is"
-              + " kept. Send the options that somebody changes, and in the end those of the answer"
-              + " with the upload.")
+          "The request body is the file. For CSV and JSON, the beginning of the file "
+              + "(for example, one megabyte) is enough; in that case set partial=true, and an"
+              + " incomplete last line is ignored. Nothing is stored. Repeat the preview with"
+              + " any options that the user changes, then pass the options from the last "
+              + "response to the upload.")
   @APIResponse(
       responseCode = "200",
-      description = "How it would be loaded",
+      description = "The options, columns and first rows with which the file would be loaded",
       content = @Content(schema = @Schema(implementation = FilePreview.class)))
   public FilePreview preview(
       @Context ContainerRequestContext request,
       @Context UriInfo uri,
-      @Parameter(description = "NAMESPACE.TABLE that it is for; absent: a new one")
+      @Parameter(description = "The target table as NAMESPACE.TABLE; omit for a new table")
           @QueryParam("table")
           @DefaultValue("")
           String table,
       @QueryParam("format") @Nullable String format,
       @Parameter(description = "Name of the file") @QueryParam("name") @DefaultValue("upload")
           String fileName,
-      @Parameter(description = "Whether the body is only the first part of the file")
+      @Parameter(description = "Whether the body is only the beginning of the file")
           @QueryParam("partial")
           @DefaultValue("false")
           boolean partial,
       @HeaderParam(HttpHeaders.CONTENT_LENGTH) @DefaultValue("-1") long bytes,
       @RequestBody(
               required = true,
-              description = "The file, or its first part",
+              description = "The file contents, or their beginning",
               content =
                   @Content(
                       mediaType = MediaType.APPLICATION_OCTET_STREAM,

@@ -1,4 +1,4 @@
-/** The REST door for SQL. */
+/** The REST API for SQL. */
 @NullMarked
 package dev.weir.engine.protocol.rest;
 

@@ -5,11 +5,11 @@ import dev.weir.engine.gateway.Demand;
 import java.time.Duration;
 
 /**
- * What is asked of a cluster at one moment, and since when nothing is.
+ * The current demand on a cluster and how long it has been idle.
  *
- * @param demand at that moment
- * @param idle how long nothing was asked of it; zero while something is
- * @param asked whether anything was asked of it since the gateway started
+ * @param demand the current demand
+ * @param idle how long the cluster has had no queries; zero while it has any
+ * @param asked whether the cluster has had any query since the gateway started
  */
 record ClusterLoad(Demand demand, Duration idle, boolean asked) {
 
@@ -18,7 +18,7 @@ record ClusterLoad(Demand demand, Duration idle, boolean asked) {
         cluster.demand(), cluster.admission().idle(), cluster.admission().isUsed());
   }
 
-  /** Queries that want a node: those that run and those that wait. */
+  /** Returns the number of running and queued queries. */
   int wanted() {
     return demand.running() + demand.queued();
   }

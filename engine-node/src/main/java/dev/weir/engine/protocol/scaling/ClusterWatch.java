@@ -12,12 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the clusters of a gateway again and again for those who follow them. It looks rather
- * than being told: what happens ten thousand times a second costs no more than what happens once.
- * Thread-safe.
+ * Polls the load of a gateway's clusters on behalf of subscribers. Polling, unlike notification,
+ * has a cost that is independent of the query rate. Thread-safe.
  */
 public final class ClusterWatch {
-  /** Short beside the time in which a pod starts; twenty looks a second cost next to nothing. */
+  /** Short compared with the startup time of a pod; 20 polls per second are negligible. */
   private static final long LOOK_MILLIS = 50;
 
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -26,27 +25,32 @@ public final class ClusterWatch {
   private final long startedNanos = System.nanoTime();
 
   /**
-   * @param clusters that were asked for since the gateway started
+   * Creates the watch.
+   *
+   * @param clusters supplies the clusters that have been requested since the gateway started
    */
   public ClusterWatch(Supplier<Collection<Cluster>> clusters) {
     this.clusters = clusters;
   }
 
-  /** Each cluster that was asked for, now. */
+  /** Returns the current load of each cluster that has been requested. */
   List<ClusterLoad> now() {
     return clusters.get().stream().map(ClusterLoad::of).toList();
   }
 
-  /** How long the gateway has run: nothing was asked of other clusters for that long. */
+  /**
+   * Returns the gateway's uptime, which is also the idle time of clusters that were never
+   * requested.
+   */
   Duration uptime() {
     return Duration.ofNanos(System.nanoTime() - startedNanos);
   }
 
   /**
-   * Tells what there is at once, when it has changed, and every two seconds. Returns when it is
-   * over.
+   * Reports the load immediately, on every change, and at least every two seconds, until {@code
+   * over} returns true.
    *
-   * @throws InterruptedException when the thread is interrupted
+   * @throws InterruptedException if the thread is interrupted
    */
   void follow(Consumer<List<ClusterLoad>> listener, BooleanSupplier over)
       throws InterruptedException {

@@ -11,15 +11,15 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** Streams what is asked of each cluster to the operator. Thread-safe. */
+/** Streams the demand on each cluster to the operator. Thread-safe. */
 public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase {
-  /** Operators that stand by do not ask; one that was lost may still be there for a while. */
+  /** Only the leading operator subscribes, but the stream of a failed operator may linger. */
   private static final int WATCHERS_MAX = 16;
 
   private final ClusterWatch watch;
   private final Semaphore places = new Semaphore(WATCHERS_MAX);
 
-  /** Of the clusters of a gateway. */
+  /** Creates the service for a gateway's clusters. */
   public DemandService(ClusterWatch watch) {
     this.watch = watch;
   }
@@ -30,11 +30,12 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
     if (!places.tryAcquire()) {
       call.onError(
           Status.RESOURCE_EXHAUSTED
-              .withDescription(WATCHERS_MAX + " others follow the demand already")
+              .withDescription(
+                  WATCHERS_MAX + " clients are already watching the demand, which is the limit")
               .asRuntimeException());
       return;
     }
-    // With a handler a client that is gone is no exception.
+    // With a cancel handler set, gRPC does not throw when writing to a disconnected client.
     call.setOnCancelHandler(() -> {});
     Thread.ofVirtual().name("demand-watch").start(() -> tell(call));
   }
@@ -43,7 +44,7 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
     try {
       watch.follow(
           loads -> {
-            // To one who is slow the next one is told: it is what matters then.
+            // Drop the report if the client is not ready; the next report supersedes it.
             if (call.isReady()) {
               call.onNext(report(loads));
             }

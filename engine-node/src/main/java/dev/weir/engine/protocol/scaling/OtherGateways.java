@@ -21,17 +21,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What is asked of clusters at the other gateways. KEDA has one connection for an address, so one
- * gateway has to answer for all of them. Asked at most once a second for each cluster. Thread-safe.
+ * Fetches the demand on clusters from the other gateways. KEDA opens a single connection per
+ * address, so one gateway must report the total for all gateways. Each cluster's demand is fetched
+ * at most once per second. Thread-safe.
  */
 final class OtherGateways implements AutoCloseable {
-  /** In a trigger's metadata: the answer is to be about the gateway that is asked alone. */
+  /** Trigger metadata key that restricts the response to the gateway that receives the request. */
   static final String ALONE = "alone";
 
   private static final Duration KNOWN_FOR = Duration.ofSeconds(1);
   private static final long ANSWER_MILLIS = 1_000;
 
-  /** KEDA's questions have no token: names of clusters can be anything. */
+  /**
+   * Bounds the cache, because KEDA's requests are unauthenticated and may contain any cluster name.
+   */
   private static final int CLUSTERS_MAX = 1_000;
 
   private final Supplier<List<String>> addresses;
@@ -40,13 +43,18 @@ final class OtherGateways implements AutoCloseable {
       Caffeine.newBuilder().expireAfterWrite(KNOWN_FOR).maximumSize(CLUSTERS_MAX).build(this::ask);
 
   /**
-   * @param addresses of the others' doors for KEDA, {@code host:port}
+   * Creates the client.
+   *
+   * @param addresses supplies the {@code host:port} of the other gateways' KEDA endpoints
    */
   OtherGateways(Supplier<List<String>> addresses) {
     this.addresses = addresses;
   }
 
-  /** Queries that run or wait there; those of a gateway that does not answer are not counted. */
+  /**
+   * Returns the number of running and queued queries at the other gateways, ignoring any gateway
+   * that does not respond.
+   */
   int wanted(String cluster) {
     return wanted.get(cluster);
   }

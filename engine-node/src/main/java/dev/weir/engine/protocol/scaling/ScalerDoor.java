@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * The gateway's door for KEDA, which can show no token: it tells how many queries run and wait, and
- * nothing else. Listens until it is closed.
+ * The gateway's gRPC server for KEDA. It is unauthenticated, because KEDA cannot present a token,
+ * and exposes only the number of running and queued queries. Listens until closed.
  */
 public final class ScalerDoor implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 64 << 10;
@@ -27,9 +27,9 @@ public final class ScalerDoor implements AutoCloseable {
   }
 
   /**
-   * Opens the door.
+   * Starts the server.
    *
-   * @param addresses of this door at the other gateways, {@code host:port}
+   * @param addresses supplies the {@code host:port} of this server on the other gateways
    * @throws WeirException PORT_IN_USE
    */
   public static ScalerDoor open(
@@ -47,18 +47,18 @@ public final class ScalerDoor implements AutoCloseable {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
-          "the door for KEDA cannot listen on " + listen + ": " + e.getMessage(),
-          "Stop what listens there, or choose another port.",
+          "the KEDA scaler endpoint cannot listen on " + listen + ": " + e.getMessage(),
+          "Stop the process that uses the port, or choose another port.",
           e);
     }
   }
 
-  /** The port that it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.getPort();
   }
 
-  /** At once: its clients ask again elsewhere. */
+  /** Shuts down immediately; clients reconnect to another gateway. */
   @Override
   public void close() {
     server.shutdownNow();

@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scaler of KEDA's type {@code external-push}: a cluster is active while a query runs or waits,
- * and its metric is how many do. What a trigger says stands in its metadata: {@code cluster}, and
- * {@code targetConcurrentQueries}, 4 when absent. Thread-safe.
+ * A KEDA {@code external-push} scaler. A cluster is active while it has running or queued queries,
+ * and its metric is their number. The trigger's metadata specify {@code cluster} and {@code
+ * targetConcurrentQueries} (default 4). Thread-safe.
  */
 final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   static final String CLUSTER = "cluster";
@@ -27,7 +27,7 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   private static final int TARGET_DEFAULT = 4;
   private static final int TARGET_MAX = 1_000;
 
-  /** One for each ScaledObject and operator of KEDA. */
+  /** Each KEDA operator opens one stream per ScaledObject. */
   private static final int STREAMS_MAX = 1_000;
 
   private final ClusterWatch watch;
@@ -62,11 +62,11 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     if (!places.tryAcquire()) {
       call.onError(
           Status.RESOURCE_EXHAUSTED
-              .withDescription(STREAMS_MAX + " streams are open already")
+              .withDescription(STREAMS_MAX + " streams are already open, which is the limit")
               .asRuntimeException());
       return;
     }
-    // With a handler a client that is gone is no exception.
+    // With a cancel handler set, gRPC does not throw when writing to a disconnected client.
     call.setOnCancelHandler(() -> {});
     Thread.ofVirtual().name("keda-watch").start(() -> tell(cluster, call));
   }
@@ -136,7 +136,9 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     client.onCompleted();
   }
 
-  /** Queries that run or wait at all gateways; none of a cluster that nobody has asked for. */
+  /**
+   * Returns the number of running and queued queries across all gateways; 0 for an unknown cluster.
+   */
   private int wanted(String cluster) {
     return wantedHere(cluster) + others.wanted(cluster);
   }
@@ -156,7 +158,7 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     return "weir-queries-" + trigger.get(CLUSTER);
   }
 
-  /** 0 for what is no number. */
+  /** Parses the target, returning the default if it is absent and 0 if it is not a number. */
   private static int target(@Nullable String given) {
     if (given == null) {
       return TARGET_DEFAULT;
@@ -170,7 +172,8 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
 
   private static RuntimeException missing() {
     return Status.INVALID_ARGUMENT
-        .withDescription("the trigger's metadata lack `cluster`, the name of a ComputeCluster")
+        .withDescription(
+            "the trigger metadata must include `cluster`, the name of a ComputeCluster")
         .asRuntimeException();
   }
 }

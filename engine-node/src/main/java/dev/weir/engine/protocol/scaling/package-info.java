@@ -1,4 +1,4 @@
-/** Tells others what is asked of each cluster, so that they give it nodes. */
+/** Reports the demand on each cluster to autoscalers: the operator and KEDA. */
 @NullMarked
 package dev.weir.engine.protocol.scaling;
 
