@@ -13,16 +13,16 @@ import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.util.PropertyUtil;
 
 /**
- * Finds the snapshots that are older than a table's retention. A snapshot that was current within
- * the last 24 hours is never among them: a query that started then may still read it.
+ * Finds and expires snapshots that are older than a table's retention period. A snapshot that was
+ * current within the last 24 hours is never expired, because a running query may still read it.
  */
 final class OldSnapshots {
-  /** The longest time that a query may take. */
+  /** Maximum duration of a query. */
   private static final Duration IN_USE = Duration.ofHours(24);
 
   private OldSnapshots() {}
 
-  /** Snapshots from before this time can go, in milliseconds since 1970. */
+  /** Returns the time in epoch milliseconds before which snapshots may be expired. */
   static long before(Table table, Instant now) {
     long age =
         PropertyUtil.propertyAsLong(
@@ -40,9 +40,9 @@ final class OldSnapshots {
   }
 
   /**
-   * The number of snapshots that an expiry would remove. Iceberg computes it, because tags and
-   * branches retain snapshots. Zero without a retention, and with {@code gc.enabled=false}, where
-   * Iceberg refuses to expire.
+   * Counts the snapshots that would be expired. Iceberg computes this because tags and branches
+   * retain snapshots. Returns zero without a retention period, and with {@code gc.enabled=false},
+   * where Iceberg refuses to expire.
    */
   static long count(Table table, Instant now) {
     boolean gcEnabled =

@@ -35,8 +35,8 @@ import org.apache.iceberg.util.PropertyUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the upkeep of the table that needs it most: one table at a time, each once an hour at
- * most, behind every other job. Also queues the daily VACUUM. For one thread.
+ * Submits a maintenance job for the table that needs it most: one table at a time, each at most
+ * once an hour, at the lowest priority. Also submits the daily VACUUM. Not thread-safe.
  */
 public final class UpkeepPlanner {
   private static final String TENANT = "default";
@@ -45,7 +45,7 @@ public final class UpkeepPlanner {
   private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
   private static final long FILE_BYTES_DEFAULT = 500_000_000;
 
-  /** A table with fewer files than this beyond those that its size needs is left alone. */
+  /** Minimum number of surplus files or expired snapshots for which maintenance runs. */
   private static final long SURPLUS_MIN = 16;
 
   private final MetaServiceBlockingStub meta;
@@ -58,10 +58,10 @@ public final class UpkeepPlanner {
   /** The last job of each table, by the table's UUID. */
   private final Map<String, Submitted> submitted = new HashMap<>();
 
-  /** A job, and the version of the table for which it was queued. */
+  /** A submitted job and the metadata location of the table at that time. */
   private record Submitted(String job, String metadata) {}
 
-  /** What a table needs, found out at one of its versions. */
+  /** The amount of maintenance that a table needs, computed at one metadata location. */
   private record Need(String metadata, long files, long epochMillis) {}
 
   public UpkeepPlanner(MetaServiceBlockingStub meta, Supplier<Catalog> catalog, JobQueue queue) {
@@ -70,7 +70,7 @@ public final class UpkeepPlanner {
     this.queue = queue;
   }
 
-  /** Queues the day's VACUUM, and the upkeep of at most one table. */
+  /** Submits the daily VACUUM and at most one table maintenance job. */
   public void look(Instant now) {
     submitVacuum(now);
     if (last != null && queue.find(last).map(job -> !job.state().isFinal()).orElse(false)) {
@@ -93,7 +93,7 @@ public final class UpkeepPlanner {
             .toList();
     for (Relation relation : neediestFirst) {
       Job job = submit(name(relation), now);
-      // A job that has ended is that of this hour, queued for an earlier version of the table.
+      // A finished job is this hour's job, deduplicated by key and run on an earlier table version.
       if (!job.state().isFinal()) {
         last = job.id();
         submitted.put(relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation()));
@@ -102,7 +102,7 @@ public final class UpkeepPlanner {
     }
   }
 
-  /** The key makes it one job a day across restarts and changes of the leading scheduler. */
+  /** Submits the day's VACUUM. The job key deduplicates it across restarts and leader changes. */
   private void submitVacuum(Instant now) {
     long day = now.toEpochMilli() / DAY_MILLIS;
     if (day != vacuumDay) {
@@ -122,8 +122,8 @@ public final class UpkeepPlanner {
   }
 
   /**
-   * Whether a job has left this version of the table unchanged, so that its files cannot be merged:
-   * they are in different partitions, for example.
+   * Returns whether a successful job left this table version unchanged. Its files then cannot be
+   * merged, for example because they are in different partitions.
    */
   private boolean isCompacted(Relation relation) {
     Submitted before = submitted.get(relation.getUuid());
@@ -167,7 +167,10 @@ public final class UpkeepPlanner {
     return files;
   }
 
-  /** Files beyond those that the table's size needs, or old snapshots; 0 when there are few. */
+  /**
+   * Returns the larger of the surplus file count and the expired snapshot count, or 0 if it is
+   * below the threshold.
+   */
   private static long need(Table table, boolean compacted, Instant now) {
     Snapshot snapshot = table.currentSnapshot();
     if (snapshot == null) {

@@ -28,8 +28,8 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 
 /**
- * Makes large files of a table's small ones, and forgets snapshots as its retention says. Neither
- * changes a row, and both can be cut off at any time. Thread-safe.
+ * Runs a table maintenance job, which compacts small files and expires snapshots according to the
+ * table's retention period. Neither step changes rows, and both are safe to interrupt. Thread-safe.
  */
 public final class UpkeepRunner implements JobHandler {
   static final String KIND = "upkeep";
@@ -56,9 +56,9 @@ public final class UpkeepRunner implements JobHandler {
     Job job = run.job();
     TableIdentifier name = name(job.arguments());
     String quoted = SqlText.table(name.namespace().levels(), name.name());
-    run.progress(-1, "makes large files of small ones");
+    run.progress(-1, "compacting small files");
     optimize("OPTIMIZE TABLE " + quoted, run);
-    run.progress(-1, "forgets old snapshots");
+    run.progress(-1, "expiring old snapshots");
     return "{\"snapshots\":" + expire(name) + "}";
   }
 
@@ -102,7 +102,7 @@ public final class UpkeepRunner implements JobHandler {
       return TableIdentifier.of(
           Namespace.of(namespace.toArray(new String[0])), table.path("name").asText());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a job's arguments are not JSON", e);
+      throw new IllegalStateException("the stored job arguments are not valid JSON", e);
     }
   }
 }

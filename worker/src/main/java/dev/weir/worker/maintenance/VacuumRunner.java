@@ -17,7 +17,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Runs the daily job that deletes orphan files. Its result has the totals. Thread-safe. */
+/**
+ * Runs the daily job that deletes orphan files. The job's result contains the totals. Thread-safe.
+ */
 public final class VacuumRunner implements JobHandler {
   static final String KIND = "vacuum";
 
@@ -54,7 +56,7 @@ public final class VacuumRunner implements JobHandler {
     }
   }
 
-  /** The columns are table, orphan_files, orphan_bytes and skipped. */
+  /** Sums the VACUUM result, whose columns are table, orphan_files, orphan_bytes and skipped. */
   private static String totals(JsonNode rows) {
     long files = 0;
     long bytes = 0;

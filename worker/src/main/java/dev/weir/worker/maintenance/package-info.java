@@ -1,4 +1,4 @@
-/** Keeps tables in shape: few large files, and no snapshots that nobody wants. */
+/** Table maintenance: compaction, snapshot expiration and orphan file removal. */
 @NullMarked
 package dev.weir.worker.maintenance;
 

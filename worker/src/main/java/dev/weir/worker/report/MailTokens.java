@@ -25,14 +25,15 @@ import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * OAuth2 access tokens for SMTP, by the client credentials or the refresh token grant (RFC 6749,
- * 4.4 and 6). The secret is read for each mail, so a changed one takes effect at once. Thread-safe.
+ * Obtains OAuth2 access tokens for SMTP with the client credentials or refresh token grant (RFC
+ * 6749, 4.4 and 6). The secret is read for every email, so changes take effect immediately.
+ * Thread-safe.
  */
 final class MailTokens {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** A token must stay valid until the login that uses it. */
+  /** Tokens are refreshed this long before they expire, so that they are still valid at login. */
   private static final Duration EXPIRY_MARGIN = Duration.ofMinutes(2);
 
   private static final long LIFETIME_SECONDS_MAX = Duration.ofDays(1).toSeconds();
@@ -46,7 +47,7 @@ final class MailTokens {
   private final OkHttpClient client =
       new OkHttpClient.Builder().followRedirects(false).callTimeout(TIMEOUT).build();
 
-  /** The request that the secret describes; the fields below belong to it. */
+  /** The token request defined by the secret. The following fields are reset when it changes. */
   private @Nullable Grant grant;
 
   private @Nullable String rotatedRefreshToken;
@@ -60,13 +61,13 @@ final class MailTokens {
     this.clock = clock;
   }
 
-  /** Whether the secret asks for OAuth2 instead of a password. */
+  /** Returns whether the secret configures OAuth2 instead of a password. */
   boolean isConfigured() {
     return find("tokenUrl").isPresent();
   }
 
   /**
-   * A valid token, from the cache if possible.
+   * Returns a valid access token, from the cache if possible.
    *
    * @throws WeirException UNAVAILABLE or INVALID_CONFIGURATION
    */
@@ -90,7 +91,7 @@ final class MailTokens {
     return accessToken;
   }
 
-  /** Drops the cached token, which the mail server has refused. */
+  /** Discards the cached token, for example after the mail server rejected it. */
   synchronized void invalidate() {
     validUntil = Instant.MIN;
   }
@@ -136,7 +137,7 @@ final class MailTokens {
       if (response.isSuccessful() && body.path("access_token").isTextual()) {
         return body;
       }
-      // Only the error code is shown: the rest of the response could repeat a credential.
+      // Report only the error code, because the rest of the response could contain a credential.
       String error = body.path("error").asText();
       String message =
           endpoint
@@ -147,7 +148,7 @@ final class MailTokens {
           ? new WeirException(
               ErrorCode.UNAVAILABLE,
               message,
-              "It is retried.",
+              "Delivery is retried automatically.",
               HttpRetries.findRetryAfter(response))
           : new WeirException(
               ErrorCode.INVALID_CONFIGURATION,
@@ -157,8 +158,8 @@ final class MailTokens {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          endpoint + " does not respond: " + e.getClass().getSimpleName() + ".",
-          "It is retried.",
+          endpoint + " is not responding: " + e.getClass().getSimpleName() + ".",
+          "Delivery is retried automatically.",
           e);
     }
   }

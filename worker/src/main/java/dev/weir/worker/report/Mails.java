@@ -30,11 +30,11 @@ import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
-/** Sends mails through the server of the installation. Thread-safe. */
+/** Sends email through the configured SMTP server. Thread-safe. */
 final class Mails {
   private static final String UTF_8 = "UTF-8";
 
-  /** What a usual mail server takes, once it is written for mails. */
+  /** Largest attachment that typical mail servers accept after MIME encoding. */
   private static final int FILE_BYTES_MAX = 18_000_000;
 
   static final String SECRET = "mail";
@@ -53,35 +53,35 @@ final class Mails {
   }
 
   /**
-   * A mail to one address.
+   * An email to one address.
    *
-   * @param id the same for the same mail, so that a server can leave out what it has
-   * @param to address
-   * @param subject one line
-   * @param text for people
-   * @param file attached to it; null: none
+   * @param id stable across retries, so that servers can deduplicate the message
+   * @param to the recipient's address
+   * @param subject the subject line
+   * @param text the plain text body
+   * @param file the attachment, or null
    */
   record Mail(String id, String to, String subject, String text, @Nullable Document file) {}
 
   /**
-   * Sends one.
+   * Sends an email.
    *
-   * @throws WeirException UNAVAILABLE when it may work later
+   * @throws WeirException UNAVAILABLE if the failure is temporary
    */
   void send(Mail mail) {
     URI server = settings.mailServer();
     if (server == null || settings.mailFrom() == null) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "No mail server is set.",
+          "No mail server is configured.",
           "Start Weir with WEIR_MAIL_SERVER=smtp://HOST:587 and WEIR_MAIL_FROM=ADDRESS.");
     }
     if (mail.file() != null && mail.file().bytes().length > FILE_BYTES_MAX) {
       throw new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
-          "The file has %,d bytes; a mail takes %,d."
+          "The attachment has %,d bytes, but the limit for email is %,d."
               .formatted(mail.file().bytes().length, FILE_BYTES_MAX),
-          "Show fewer rows, or send it to a bucket.");
+          "Include fewer rows, or send the report to a bucket.");
     }
     boolean oauth = tokens.isConfigured();
     Properties properties = properties(server);
@@ -97,7 +97,7 @@ final class Mails {
     } catch (AddressException e) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "\"" + mail.to() + "\" is no mail address: " + MailFailures.reason(e),
+          "\"" + mail.to() + "\" is not a valid email address: " + MailFailures.reason(e),
           "Check the address.",
           e);
     } catch (MessagingException e) {
@@ -122,7 +122,10 @@ final class Mails {
     }
   }
 
-  /** Checks the limit of the SIZE extension (RFC 1870), where 0 or no value means none. */
+  /**
+   * Checks the message against the server's SIZE extension (RFC 1870). A value of 0 or no value
+   * means no limit.
+   */
   private static void requireFits(SMTPTransport transport, String host, MimeMessage message)
       throws MessagingException {
     String limit = transport.getExtensionParameter("SIZE");
@@ -152,7 +155,7 @@ final class Mails {
     properties.setProperty("mail.smtp.timeout", "60000");
     properties.setProperty("mail.smtp.writetimeout", "60000");
     properties.setProperty("mail.smtp.ssl.checkserveridentity", "true");
-    // What was taken stays taken, however the server says goodbye.
+    // Do not wait for the QUIT reply: an error there must not fail an accepted message.
     properties.setProperty("mail.smtp.quitwait", "false");
     if (tls) {
       properties.setProperty("mail.smtp.ssl.enable", "true");
@@ -176,7 +179,7 @@ final class Mails {
     message.setRecipient(Message.RecipientType.TO, new InternetAddress(mail.to(), true));
     message.setSubject(mail.subject().replaceAll("\\s+", " "), UTF_8);
     message.setSentDate(Date.from(Instant.now()));
-    // No machine shall answer.
+    // Suppresses automatic replies (RFC 3834).
     message.setHeader("Auto-Submitted", "auto-generated");
     MimeBodyPart text = new MimeBodyPart();
     text.setText(mail.text(), UTF_8);

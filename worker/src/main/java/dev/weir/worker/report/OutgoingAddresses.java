@@ -11,11 +11,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Decides which addresses webhooks may reach: public ones, and what the installation allows.
- * Whoever may write a report could otherwise talk to services of this machine and its network, or
- * to the metadata service of a cloud, which hands out keys. Pure functions; immutable.
+ * Restricts webhooks to public addresses and a configured allow list, to prevent server-side
+ * request forgery. Report authors could otherwise reach services on this host or its network, or a
+ * cloud metadata service that issues credentials. Immutable.
  *
- * <p>The networks are those of the IANA registries of special-purpose addresses.
+ * <p>The blocked networks come from the IANA special-purpose address registries.
  */
 final class OutgoingAddresses {
   private static final Pattern NUMBERS =
@@ -27,7 +27,7 @@ final class OutgoingAddresses {
           parseNetwork("10.0.0.0/8"),
           parseNetwork("100.64.0.0/10"),
           parseNetwork("127.0.0.0/8"),
-          parseNetwork("168.63.129.16/32"), // of Azure's machines
+          parseNetwork("168.63.129.16/32"), // Azure platform services
           parseNetwork("169.254.0.0/16"),
           parseNetwork("172.16.0.0/12"),
           parseNetwork("192.0.0.0/24"),
@@ -35,7 +35,9 @@ final class OutgoingAddresses {
           parseNetwork("198.18.0.0/15"),
           parseNetwork("224.0.0.0/3"));
 
-  /** Of IPv6 only this is public; inside of it, two that lead to addresses of IPv4. */
+  /**
+   * The only public IPv6 range. The two ranges below lie within it but tunnel to IPv4 addresses.
+   */
   private static final CidrAddress PUBLIC_6 = parseNetwork("2000::/3");
 
   private static final List<CidrAddress> TUNNELS_6 =
@@ -45,8 +47,10 @@ final class OutgoingAddresses {
   private final List<CidrAddress> networks;
 
   /**
-   * @param allowed names of hosts, addresses and networks
-   * @throws WeirException INVALID_CONFIGURATION for what is none
+   * Creates the policy.
+   *
+   * @param allowed host names, IP addresses and CIDR ranges to allow
+   * @throws WeirException INVALID_CONFIGURATION for a malformed address or range
    */
   OutgoingAddresses(List<String> allowed) {
     this.names =
@@ -61,7 +65,7 @@ final class OutgoingAddresses {
             .toList();
   }
 
-  /** Whether a webhook may go to {@code host}, which is at {@code address}. */
+  /** Returns whether a webhook may connect to {@code host}, which resolved to {@code address}. */
   boolean allows(String host, InetAddress address) {
     return names.contains(host.toLowerCase(Locale.ROOT))
         || networks.stream().anyMatch(network -> network.matches(address))
@@ -69,7 +73,7 @@ final class OutgoingAddresses {
   }
 
   private static boolean isPublic(InetAddress address) {
-    // An address of IPv4 that is written as one of IPv6 is one of IPv4 to Java.
+    // Java parses an IPv4-mapped IPv6 address as IPv4, so it is checked against the IPv4 ranges.
     return address instanceof Inet6Address
         ? PUBLIC_6.matches(address) && TUNNELS_6.stream().noneMatch(n -> n.matches(address))
         : SPECIAL.stream().noneMatch(network -> network.matches(address));
@@ -88,22 +92,22 @@ final class OutgoingAddresses {
     } catch (IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "'" + text + "' is no address or network that webhooks could be allowed to reach.",
-          "Write it as chat.example.com, 10.1.2.3 or 10.1.0.0/16.",
+          "'" + text + "' in the webhook allow list is not a valid IP address or CIDR range.",
+          "Use a form such as chat.example.com, 10.1.2.3 or 10.1.0.0/16.",
           e);
     }
   }
 
-  /** Whether {@code host} is a number, which nobody has to look up. */
+  /** Returns whether {@code host} is an IP literal, which needs no DNS lookup. */
   static boolean isNumber(String host) {
     return NUMBERS.matcher(host).matches();
   }
 
   /**
-   * The addresses of a host that a webhook may go to.
+   * Checks all resolved addresses of a host and returns them.
    *
-   * @param found all addresses of it
-   * @throws UnknownHostException when one of them is refused; the message says so
+   * @param found the host's resolved addresses
+   * @throws UnknownHostException a {@link RefusedAddress} if any address is not allowed
    */
   List<InetAddress> check(String host, List<InetAddress> found) throws UnknownHostException {
     for (InetAddress address : found) {
@@ -114,7 +118,7 @@ final class OutgoingAddresses {
     return found;
   }
 
-  /** The address is there, and must not be reached. */
+  /** Signals that a host resolved to an address that webhooks may not reach. */
   static final class RefusedAddress extends UnknownHostException {
     private static final long serialVersionUID = 1L;
 

@@ -50,14 +50,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a report: everybody gets their own rows, and those who see the same rows the same file. An
- * attempt goes on where the one before has stopped; when that was killed between sending and noting
- * it, one message is sent again under the same id. Thread-safe.
+ * Generates and sends a report. Each recipient gets the rows that they may see, and recipients with
+ * identical rows share one file. A retry continues with the remaining recipients. After a crash
+ * between sending and checkpointing, one message is sent again with the same ID. Thread-safe.
  */
 public final class ReportRunner implements JobHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReportRunner.class);
 
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final ContentRepository contents;
@@ -69,11 +69,11 @@ public final class ReportRunner implements JobHandler {
   private final InstantSource clock;
 
   /**
-   * What reports are made with.
+   * The dependencies for generating and sending reports.
    *
-   * @param reader finds out what somebody sees
-   * @param writer makes files of it
-   * @param settings what the installation says about sending
+   * @param reader runs a report's queries as a user
+   * @param writer writes the results to files
+   * @param settings the delivery configuration
    */
   public record Parts(ReportReader reader, DocumentWriter writer, ReportSettings settings) {}
 
@@ -132,7 +132,7 @@ public final class ReportRunner implements JobHandler {
       keep(
           attempt,
           ReportRun.State.SENT,
-          failedCharts == 0 ? "" : "sent, though charts have failed: " + failedCharts);
+          failedCharts == 0 ? "" : "sent; failed charts: " + failedCharts);
       return null;
     } catch (RetryDecision decision) {
       fail(attempt, decision.failure(), decision.isRetried());
@@ -144,7 +144,7 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  /** What one attempt has found out. For one thread. */
+  /** The mutable state of one attempt. Not thread-safe. */
   private static final class Attempt {
     private final JobRun run;
     private final ContentKey key;
@@ -154,7 +154,7 @@ public final class ReportRunner implements JobHandler {
     private @Nullable Alert alert;
     private @Nullable OutputAccess alertAccess;
 
-    /** Until the author is known, no message of the attempt contains data. */
+    /** Public until the author is resolved, because no earlier error message can contain data. */
     private OutputAccess access = OutputAccess.PUBLIC;
 
     private @Nullable Audience audience;
@@ -174,7 +174,7 @@ public final class ReportRunner implements JobHandler {
       if (audience != null && audience.maySee(address, alertAccess)) {
         return alert.text();
       }
-      return alert.holds() ? "The condition of this report holds." : "";
+      return alert.holds() ? "The condition of this report is met." : "";
     }
 
     private Sender.Letter letter(String alertText) {
@@ -207,7 +207,10 @@ public final class ReportRunner implements JobHandler {
     return Alert.of(condition, result);
   }
 
-  /** The dashboard or notebook that the report sends; null if it has none or that is gone. */
+  /**
+   * Returns the dashboard or notebook that the report sends, or null if it has none or it was
+   * deleted.
+   */
   private @Nullable ContentSummary findShown(String tenant, Report report) {
     ReportContent content = report.getSpec().content();
     ObjectRef shown =
@@ -223,7 +226,10 @@ public final class ReportRunner implements JobHandler {
         .orElse(null);
   }
 
-  /** At the last run that came to its end; after a failure nobody has been told. */
+  /**
+   * Returns whether the condition was met in the last completed run. Failed runs are skipped
+   * because they may not have notified the recipients.
+   */
   private boolean wasAlerting(ContentKey key, Job job) {
     return runs.list(key.tenant(), key.slug(), ReportRunRepository.RUNS_MAX).stream()
         .filter(run -> run.state() != ReportRun.State.FAILED && !run.job().equals(job.id()))
@@ -232,7 +238,10 @@ public final class ReportRunner implements JobHandler {
         .orElse(false);
   }
 
-  /** The number of charts that have failed, of who sees most of them. */
+  /**
+   * Performs all pending deliveries and returns the highest number of failed charts in any
+   * recipient's copy.
+   */
   private int sendAll(Attempt attempt, Audience audience, Caller author)
       throws InterruptedException {
     List<Delivery> all = Delivery.of(attempt.report.getSpec().recipients());
@@ -276,7 +285,10 @@ public final class ReportRunner implements JobHandler {
     return rows.values().stream().mapToInt(seen -> (int) seen.failures()).max().orElse(0);
   }
 
-  /** Checked before the secret is read, so that no error reveals which secrets exist. */
+  /**
+   * Checks access to a webhook's secret before reading it, so that errors do not reveal which
+   * secrets exist.
+   */
   private static void requireSecretAccess(Delivery delivery, Caller author) {
     WebhookRecipient webhook = delivery.recipient().webhook();
     if (webhook != null) {
@@ -284,7 +296,7 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  /** Returns the failure if it is temporary; throws any other. */
+  /** Sends one delivery. Returns a temporary failure and throws any other. */
   private Optional<WeirException> deliver(
       Attempt attempt, Delivery delivery, ReportRows rows, Document file)
       throws InterruptedException {
@@ -307,7 +319,11 @@ public final class ReportRunner implements JobHandler {
         ? failure
         : new WeirException(
             failure.code(),
-            missing + " of " + recipients + " did not get it. " + failure.getMessage(),
+            missing
+                + " of "
+                + recipients
+                + " recipients did not receive the report. "
+                + failure.getMessage(),
             failure.hint(),
             failure);
   }
@@ -337,7 +353,9 @@ public final class ReportRunner implements JobHandler {
     String message =
         known
             ? String.valueOf(failure.getMessage())
-            : "The report failed inside of Weir: " + failure.getClass().getSimpleName() + ".";
+            : "The report failed with an internal error: "
+                + failure.getClass().getSimpleName()
+                + ".";
     keep(attempt, ReportRun.State.FAILED, message);
     Job job = attempt.run.job();
     String given = attempt.report.getSpec().failuresTo();
@@ -356,20 +374,20 @@ public final class ReportRunner implements JobHandler {
       LOG.atWarn()
           .addKeyValue("job", job.id())
           .addKeyValue("reason", e.getMessage())
-          .log("the owner of a report could not be told of its failure");
+          .log("failed to send the report failure notification");
     }
   }
 
   private static WeirException gone(Job job) {
     return new WeirException(
-        ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "There is nothing to do.");
+        ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "No action is required.");
   }
 
   private static JsonNode read(String json) {
     try {
       return JSON.readTree(json);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored text is not JSON", e);
+      throw new IllegalStateException("the stored job arguments are not valid JSON", e);
     }
   }
 
@@ -377,7 +395,7 @@ public final class ReportRunner implements JobHandler {
     try {
       return JSON.readValue(json, Report.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored report cannot be read", e);
+      throw new IllegalStateException("failed to parse a stored report", e);
     }
   }
 }

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an installation says about sending.
+ * The configuration for report delivery.
  *
  * @param mailServer {@code smtp://HOST:587} (STARTTLS), {@code smtps://HOST:465}, or {@code
- *     smtp://HOST:25?tls=none}; null: no mail is sent
- * @param mailFrom address of the sender; null: no mail is sent
- * @param secrets a folder with a folder for each secret, that has a file for each key
- * @param webhookAllow hosts, addresses and networks ({@code 10.1.0.0/16}) that webhooks may reach
- *     although they are not public
- * @param publicUrl how a browser reaches the app, no slash at the end
+ *     smtp://HOST:25?tls=none}; null disables email
+ * @param mailFrom the sender address; null disables email
+ * @param secrets directory with one subdirectory per secret and one file per key
+ * @param webhookAllow non-public hosts, addresses and CIDR ranges ({@code 10.1.0.0/16}) that
+ *     webhooks may reach
+ * @param publicUrl base URL of the web UI, without a trailing slash
  */
 public record ReportSettings(
     @Nullable URI mailServer,

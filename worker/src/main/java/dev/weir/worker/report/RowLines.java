@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The first rows of a query as lines of a chat, whose letters are all of one width. */
+/** Formats the first rows of a query result as a monospaced table for chat messages. */
 final class RowLines {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int ROWS_MAX = ReportReader.CHAT_ROWS;
@@ -25,7 +25,9 @@ final class RowLines {
 
   private RowLines() {}
 
-  /** The heads and the first rows; nothing of a report that has no single table of rows. */
+  /**
+   * Returns the header and the first rows, or an empty list unless the report is a single table.
+   */
   static List<String> of(ReportRows report) {
     if (!report.flow() || report.charts().size() != 1) {
       return List.of();
@@ -76,7 +78,7 @@ final class RowLines {
     return text.toString().stripTrailing();
   }
 
-  /** A shortened number would read as another number, so only text is shortened. */
+  /** Formats a cell, truncating only text because a truncated number would be misleading. */
   private static String cell(JsonNode value) {
     if (value.isNull()) {
       return "";

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Brings reports to where they are wanted. Thread-safe. */
+/** Delivers reports by email, by webhook or to a bucket. Thread-safe. */
 final class Sender {
   private static final DateTimeFormatter FILE_TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -38,20 +38,20 @@ final class Sender {
   }
 
   /**
-   * What is sent.
+   * The metadata of a report delivery.
    *
-   * @param id of the run, for those who leave out what they have
-   * @param name {@code namespace/name} of the report
-   * @param owner of the report
-   * @param alert why it is sent; empty when nothing is wrong
-   * @param asOf the moment that it shows
+   * @param id the run's ID, which receivers can use for deduplication
+   * @param name the report as {@code namespace/name}
+   * @param owner the report's owner
+   * @param alert description of the alert condition; may be empty
+   * @param asOf the timestamp of the data
    */
   record Letter(String id, String name, String owner, String alert, Instant asOf) {}
 
   /**
-   * Sends it to one address.
+   * Sends the report to one destination.
    *
-   * @throws WeirException UNAVAILABLE when it may work later
+   * @throws WeirException UNAVAILABLE if the failure is temporary
    */
   void send(Delivery delivery, Letter letter, ReportRows rows, Document file) {
     String id = letter.id() + "." + delivery.key();
@@ -82,7 +82,7 @@ final class Sender {
       try {
         var unused = store.get().put(key, file.bytes(), PutCondition.NONE);
       } catch (IOException e) {
-        throw StorageFailures.toWeirException("keeping the report", e);
+        throw StorageFailures.toWeirException("storing the report", e);
       }
     }
   }
@@ -95,28 +95,28 @@ final class Sender {
         + "\n"
         + rows.note()
         + (notices.isEmpty() ? "" : "\n\nNotes on the attached file:" + notices)
-        + "\n\nThe same in the browser"
+        + "\n\nView in the browser"
         + (rows.zone().equals(ZoneOffset.UTC) ? ": " : ", where queries run in UTC: ")
         + publicUrl
         + rows.link()
         + "\n\nSent by the report "
         + letter.name()
-        + " of "
+        + ", owned by "
         + letter.owner()
         + ".\n";
   }
 
-  /** Tells somebody that a report has failed. */
+  /** Sends an email that a report has failed. */
   void tellFailure(String address, Letter letter, String title, String failure) {
     String text =
         failure
-            + "\n\nIts history: "
+            + "\n\nRun history: "
             + publicUrl
             + "/reports\n\nThe report "
             + letter.name()
-            + " of "
+            + ", owned by "
             + letter.owner()
-            + " was not sent to everybody.\n";
+            + ", was not sent to all recipients.\n";
     mails.send(new Mails.Mail(letter.id() + ".failure", address, "Failed: " + title, text, null));
   }
 }

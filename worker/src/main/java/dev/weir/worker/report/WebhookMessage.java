@@ -10,17 +10,22 @@ import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
 import java.util.List;
 
-/** A report as a service understands it. Pure functions. */
+/**
+ * Builds the webhook payload of a report for Slack, Teams or a generic JSON receiver. Pure
+ * functions.
+ */
 final class WebhookMessage {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private WebhookMessage() {}
 
   /**
-   * @param name {@code namespace/name} of the report
-   * @param alert why it is sent; empty when nothing is wrong
-   * @param link to the same in the browser
-   * @param file only a service that takes plain JSON gets it
+   * Builds the payload.
+   *
+   * @param name the report as {@code namespace/name}
+   * @param alert description of the alert condition; may be empty
+   * @param link URL of the same content in the web UI
+   * @param file included only in the generic JSON payload
    */
   static ObjectNode of(
       WebhookType type, String name, ReportRows report, String alert, String link, Document file) {
@@ -54,7 +59,7 @@ final class WebhookMessage {
 
   private static String slack(ReportRows report, String note, String link) {
     List<String> rows = RowLines.of(report);
-    // A grave accent of a row would end the block.
+    // Replace backticks, which would end the code block.
     String table =
         rows.isEmpty() ? "" : "```" + slack(String.join("\n", rows)).replace('`', '\'') + "```\n";
     return "*%s*\n%s\n%s<%s|Open>".formatted(slack(report.title()), slack(note), table, link);
@@ -93,7 +98,7 @@ final class WebhookMessage {
     return message;
   }
 
-  /** The three characters that Slack reads as its own. */
+  /** Escapes the three characters that Slack treats as markup. */
   private static String slack(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }

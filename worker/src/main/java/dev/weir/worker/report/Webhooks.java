@@ -17,8 +17,8 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * Posts JSON to services. Connects to the very address that was checked, and follows no redirect,
- * which could lead elsewhere. Thread-safe.
+ * Posts JSON to webhooks. Connects only to the addresses that were checked and does not follow
+ * redirects, which could bypass the check. Thread-safe.
  */
 final class Webhooks {
   private static final MediaType JSON = MediaType.get("application/json; charset=utf-8");
@@ -32,7 +32,9 @@ final class Webhooks {
   }
 
   /**
-   * @param patience for one call, from the look-up of the name to the end of the answer
+   * Creates the client.
+   *
+   * @param patience timeout for a whole call, from DNS lookup to the end of the response
    */
   Webhooks(OutgoingAddresses addresses, Duration patience) {
     this.addresses = addresses;
@@ -48,19 +50,19 @@ final class Webhooks {
   }
 
   /**
-   * Posts once.
+   * Posts a message without retrying.
    *
-   * @param url a secret: no message tells more of it than the host
-   * @param key the same for the same message, so that a service can leave out what it has
-   * @throws WeirException UNAVAILABLE when it may work later
+   * @param url the webhook URL, which is secret; errors reveal only its host
+   * @param key idempotency key, stable across retries so that the receiver can deduplicate
+   * @throws WeirException UNAVAILABLE if the failure is temporary
    */
   void post(String url, String key, ObjectNode message) {
     HttpUrl target = HttpUrl.parse(url);
     if (target == null) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "The address of a webhook is no URL.",
-          "It begins with https://.");
+          "The webhook address is not a valid URL.",
+          "Use a URL that starts with https://.");
     }
     String host = target.host();
     Request request =
@@ -71,7 +73,7 @@ final class Webhooks {
             .build();
     try {
       if (OutgoingAddresses.isNumber(host)) {
-        // Nobody looks up a number, so nobody else checks it.
+        // An IP literal bypasses the DNS hook, so check it here.
         List<InetAddress> unused = addresses.check(host, List.of(InetAddress.getByName(host)));
       }
       try (Response answer = client.newCall(request).execute()) {
@@ -82,14 +84,14 @@ final class Webhooks {
     } catch (OutgoingAddresses.RefusedAddress e) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Webhooks may not reach " + host + ": it is on this machine or in a private network.",
-          "Whoever runs Weir can allow it with WEIR_WEBHOOK_ALLOW=" + host + ".",
+          "Webhooks may not connect to " + host + ", which is a local or private network address.",
+          "An administrator can allow it by setting WEIR_WEBHOOK_ALLOW=" + host + ".",
           e);
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "The webhook at " + host + " does not answer: " + e.getClass().getSimpleName() + ".",
-          "It is tried again.",
+          "The webhook at " + host + " is not responding: " + e.getClass().getSimpleName() + ".",
+          "Delivery is retried automatically.",
           e);
     }
   }
@@ -98,8 +100,8 @@ final class Webhooks {
     boolean passing = HttpRetries.isTemporary(response);
     return new WeirException(
         passing ? ErrorCode.UNAVAILABLE : ErrorCode.BAD_REQUEST,
-        "The webhook at " + host + " answered with status " + response.code() + ".",
-        passing ? "It is tried again." : "Check its address and its type.",
+        "The webhook at " + host + " responded with status " + response.code() + ".",
+        passing ? "Delivery is retried automatically." : "Check the webhook's URL and type.",
         passing ? HttpRetries.findRetryAfter(response) : null);
   }
 }

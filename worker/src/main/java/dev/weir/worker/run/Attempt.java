@@ -9,7 +9,10 @@ import dev.weir.queue.JobQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A job while a thread of this worker does it. Renewed by another thread. Thread-safe. */
+/**
+ * One attempt at a job, running on a thread of this worker. Another thread renews its claim.
+ * Thread-safe.
+ */
 final class Attempt implements JobRun {
   private static final Logger LOG = LoggerFactory.getLogger(Attempt.class);
 
@@ -23,7 +26,7 @@ final class Attempt implements JobRun {
   private boolean ended;
   private volatile boolean renewalFailing;
 
-  /** Made by the thread that does the job. */
+  /** Must be called on the thread that runs the job. */
   Attempt(JobQueue queue, Claim claim) {
     this.queue = queue;
     this.claim = claim;
@@ -45,7 +48,7 @@ final class Attempt implements JobRun {
     progress = new JobProgress(progress.percent(), progress.message(), text);
     if (queue.renew(claim, progress) != Claim.Standing.HELD) {
       renew();
-      throw new InterruptedException("the job is stopped");
+      throw new InterruptedException("the job was cancelled or its claim was lost");
     }
   }
 
@@ -63,7 +66,7 @@ final class Attempt implements JobRun {
     return standing() == Claim.Standing.STOPPING;
   }
 
-  /** Keeps the claim, and interrupts the job when it is to stop. */
+  /** Renews the claim, and interrupts the job if it was cancelled or the claim was lost. */
   void renew() {
     try {
       Claim.Standing now = queue.renew(claim, progress);
@@ -75,18 +78,18 @@ final class Attempt implements JobRun {
         interrupt();
       }
     } catch (WeirException e) {
-      // The next call may come through before the claim is lost.
+      // The next renewal may still succeed before the claim expires. Log only the first failure.
       if (!renewalFailing) {
         LOG.atWarn()
             .addKeyValue("job", job().id())
             .addKeyValue("reason", e.getMessage())
-            .log("claim not renewed");
+            .log("failed to renew job claim");
       }
       renewalFailing = true;
     }
   }
 
-  /** The worker stops: another one shall begin the job anew. */
+  /** Interrupts the job for worker shutdown, so that another worker can take it over. */
   synchronized void stop() {
     stopped = true;
     interrupt();
@@ -98,7 +101,7 @@ final class Attempt implements JobRun {
     }
   }
 
-  /** After this, nobody interrupts the thread for this job. */
+  /** Marks the attempt as finished. The thread is not interrupted for this job afterward. */
   synchronized void end() {
     ended = true;
     boolean ignored = Thread.interrupted();

@@ -3,18 +3,19 @@ package dev.weir.worker.run;
 import dev.weir.contracts.error.WeirException;
 import org.jspecify.annotations.Nullable;
 
-/** Does jobs of one kind. Thread-safe. */
+/** Executes jobs of one kind. Implementations must be thread-safe. */
 public interface JobHandler {
 
-  /** Which jobs it does. */
+  /** Returns the job kind that this handler executes. */
   String kind();
 
   /**
-   * Does a job, or what an attempt before has left of it.
+   * Executes a job, or resumes it from the previous attempt's checkpoint.
    *
-   * @return JSON that the job keeps; null: nothing
-   * @throws WeirException it failed. It is tried again where the code says that this may help
-   * @throws InterruptedException it was asked to stop, and has stopped what it had begun elsewhere
+   * @return the job's result as JSON, or null for none
+   * @throws WeirException if the job failed; it is retried if the error code is transient
+   * @throws InterruptedException if the job was asked to stop and has stopped the remote work that
+   *     it started
    */
   @Nullable String run(JobRun run) throws InterruptedException;
 }

@@ -12,7 +12,7 @@ import io.prometheus.client.GaugeMetricFamily;
 import io.prometheus.client.Histogram;
 import java.util.List;
 
-/** What a worker tells Prometheus about jobs. Thread-safe. */
+/** The Prometheus metrics of a worker's jobs. Thread-safe. */
 public final class JobMetrics {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double MILLIS_PER_SECOND = 1e3;
@@ -21,15 +21,17 @@ public final class JobMetrics {
   private final Histogram seconds;
 
   /**
-   * @param registry where they are shown; it can hold the metrics of one worker
+   * Registers the metrics.
+   *
+   * @param registry the registry, which can hold the metrics of only one worker
    */
   public JobMetrics(CollectorRegistry registry, JobQueue queue) {
     ended =
-        Counter.build("weir_jobs", "Attempts at jobs that this worker ended, by kind and end.")
+        Counter.build("weir_jobs", "Job attempts finished by this worker, by job kind and outcome.")
             .labelNames("kind", "end")
             .register(registry);
     seconds =
-        Histogram.build("weir_job_seconds", "How long an attempt at a job took.")
+        Histogram.build("weir_job_seconds", "Duration of job attempts in seconds.")
             .labelNames("kind")
             .buckets(.01, .1, 1, 10, 60, 600, 3_600)
             .register(registry);
@@ -49,7 +51,7 @@ public final class JobMetrics {
     seconds.labels(job.kind()).observe(nanos / NANOS_PER_SECOND);
   }
 
-  /** Asked when Prometheus asks; nothing while the queue does not answer. */
+  /** Reads the queue depth on each scrape. Reports no samples while the queue is unavailable. */
   private static final class Depth extends Collector {
     private final JobQueue queue;
 
@@ -67,11 +69,14 @@ public final class JobMetrics {
       }
       return List.of(
           new GaugeMetricFamily(
-              "weir_jobs_waiting", "Jobs of all that no worker has.", depth.waiting()),
-          new GaugeMetricFamily("weir_jobs_running", "Jobs of all that run.", depth.running()),
+              "weir_jobs_waiting",
+              "Number of jobs waiting for a worker, across all workers.",
+              depth.waiting()),
+          new GaugeMetricFamily(
+              "weir_jobs_running", "Number of running jobs, across all workers.", depth.running()),
           new GaugeMetricFamily(
               "weir_jobs_oldest_seconds",
-              "For how long the first job that waits could have run.",
+              "Seconds for which the oldest waiting job has been ready to run.",
               depth.oldestMillis() / MILLIS_PER_SECOND));
     }
   }

@@ -3,30 +3,33 @@ package dev.weir.worker.run;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Job;
 
-/** One attempt at a job, as what does it sees it. */
+/** The context that a handler receives for one attempt at a job. */
 public interface JobRun {
 
-  /** As it was when the attempt began. */
+  /** Returns the job as of the start of the attempt. */
   Job job();
 
   /**
-   * Tells how far it is. Cheap: the last word of a second is kept.
+   * Reports progress. This is cheap: only the latest report is stored, once per second.
    *
-   * @param percent 0 to 100; -1 when nobody knows
-   * @param message for people
+   * @param percent 0 to 100, or -1 if unknown
+   * @param message human-readable description of the current activity
    */
   void progress(double percent, String message);
 
-  /** Records the permissions behind the error with which this attempt may end. */
+  /** Records the permissions required to see the error with which this attempt may fail. */
   void errorAccess(OutputAccess access);
 
-  /** Somebody wants the job cancelled. Otherwise another worker goes on with it. */
+  /**
+   * Returns whether a user cancelled the job. After any other interrupt, another worker continues
+   * the job.
+   */
   boolean isCancelled();
 
   /**
-   * Keeps what another attempt has to know, before this returns.
+   * Synchronously stores state for the next attempt.
    *
-   * @throws InterruptedException the job is no longer this attempt's
+   * @throws InterruptedException if this attempt no longer holds the job
    */
   void checkpoint(String text) throws InterruptedException;
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines the user as whom a job runs, with the permissions of that moment. A query or export
- * runs as its submitter; a notebook or report as the users who last changed it. Thread-safe.
+ * Resolves the user as whom a job runs, with that user's current privileges. A query or export runs
+ * as its submitter, and a notebook or report as the users who last changed it. Thread-safe.
  */
 public final class Owners {
   private final UserDirectory users;
@@ -28,7 +28,7 @@ public final class Owners {
   }
 
   /**
-   * The user who submitted the job.
+   * Returns the user who submitted the job.
    *
    * @throws WeirException PERMISSION_DENIED if the user was dropped, UNAVAILABLE
    */
@@ -48,11 +48,13 @@ public final class Owners {
   }
 
   /**
-   * The author of a notebook or report. Several authors have the permissions common to all.
+   * Returns the author of a notebook or report. With several authors, only their common privileges
+   * apply.
    *
-   * @param shown the dashboard or notebook that a report sends. If it was changed later than the
-   *     report, its authors are authors of the report too
-   * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit it
+   * @param shown the dashboard or notebook that a report sends. If it was changed after the report,
+   *     its authors count as authors of the report too
+   * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
+   *     object
    */
   public Caller load(JobRun run, ContentSummary content, @Nullable ContentSummary shown) {
     List<Caller> authors = new ArrayList<>();
@@ -71,12 +73,12 @@ public final class Owners {
     return caller;
   }
 
-  /** The directory in which it finds users. */
+  /** Returns the directory used to look up users. */
   public UserDirectory users() {
     return users;
   }
 
-  /** Decides which texts a recipient may be sent. */
+  /** Returns the guard that decides which outputs a recipient may receive. */
   public OutputGuard guard() {
     return guard;
   }
@@ -100,8 +102,8 @@ public final class Owners {
             + ", who "
             + reason
             + ".",
-        "Review it, then change the SQL or the schedule of the "
+        "Review the changes, then edit the SQL or the schedule of the "
             + running.key().kind().label()
-            + ": it then runs with your permissions.");
+            + " to run it with your own permissions.");
   }
 }

@@ -6,7 +6,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import java.util.Set;
 
-/** Which statements may be run again when nobody knows how far they came. */
+/** Identifies statements that are safe to rerun when their outcome is unknown. */
 public final class Repeatable {
   private static final Set<String> KINDS =
       Set.of("SELECT", "EXPLAIN", "DESCRIBE", "SET", "OPTIMIZE TABLE", "VACUUM");
@@ -14,9 +14,9 @@ public final class Repeatable {
   private Repeatable() {}
 
   /**
-   * Whether it gives the same once or twice.
+   * Returns whether running the statement twice has the same effect as running it once.
    *
-   * @throws WeirException UNAVAILABLE when that cannot be found out now
+   * @throws WeirException UNAVAILABLE if no gateway can describe the statement
    */
   public static boolean is(QueryGateway gateway, QueryRequest request) {
     try {
@@ -26,7 +26,7 @@ public final class Repeatable {
       if (e.code() == ErrorCode.UNAVAILABLE) {
         throw e;
       }
-      // What cannot be described fails before it changes anything.
+      // A statement that cannot be described fails before it modifies data.
       return true;
     }
   }

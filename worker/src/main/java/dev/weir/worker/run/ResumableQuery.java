@@ -14,22 +14,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A statement of a job that survives the loss of its gateway: it is submitted again if it had no
- * effect, or if its write id prevents a second commit. Not thread-safe.
+ * Runs a job's statement across gateway failures. The statement is resubmitted if it had no effect,
+ * or if its write ID prevents a second commit. Not thread-safe.
  */
 public final class ResumableQuery {
   private static final Logger LOG = LoggerFactory.getLogger(ResumableQuery.class);
 
-  /** The statement itself may be crashing the gateways. */
+  /** Limits resubmission because the statement itself may be crashing the gateways. */
   private static final int SUBMISSIONS_MAX = 4;
 
   private static final Duration RESUBMIT_DELAY = Duration.ofSeconds(1);
 
-  /** The statements that record their write id in the table. */
+  /** Statement kinds that record their write ID in the table. */
   private static final Set<String> DEDUPLICATED =
       Set.of("INSERT", "COPY", "UPDATE", "DELETE", "TRUNCATE", "CREATE TABLE AS");
 
-  /** After these errors the statement may have committed; a restarted gateway has forgotten it. */
+  /**
+   * Errors after which the statement may have committed. A restarted gateway reports
+   * QUERY_NOT_FOUND.
+   */
   private static final Set<String> UNDECIDED =
       Set.of(ErrorCode.COMMIT_STATE_UNKNOWN.name(), ErrorCode.QUERY_NOT_FOUND.name());
 
@@ -53,7 +56,7 @@ public final class ResumableQuery {
   /**
    * Runs the statement to completion.
    *
-   * @param running an execution to continue with; null submits the statement
+   * @param running an existing execution to wait for; null to submit the statement
    * @throws WeirException if the last execution could not be submitted or was lost
    */
   public Outcome run(@Nullable QueryHandle running, Waiter waiter) throws InterruptedException {
@@ -93,7 +96,7 @@ public final class ResumableQuery {
   }
 
   /**
-   * Whether another submission is harmless even if an earlier one has committed.
+   * Returns whether resubmitting is harmless even if an earlier submission has committed.
    *
    * @throws WeirException UNAVAILABLE if no gateway can be reached
    */
@@ -102,11 +105,11 @@ public final class ResumableQuery {
         || (request.writeId() != null && DEDUPLICATED.contains(gateway.describe(request).kind()));
   }
 
-  /** The error for a statement that may have committed and cannot be resubmitted. */
+  /** Creates the error for a statement that may have committed and cannot be resubmitted. */
   public static WeirException unknownOutcome() {
     return new WeirException(
         ErrorCode.COMMIT_STATE_UNKNOWN,
-        "The statement was cut off, and whether it has changed data is not known.",
-        "Look at the data; ./weir jobs retry runs it again.");
+        "The statement was interrupted, and it is unknown whether it modified data.",
+        "Check the affected tables. To run the statement again, use ./weir jobs retry.");
   }
 }

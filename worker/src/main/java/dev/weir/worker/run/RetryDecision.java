@@ -7,7 +7,7 @@ import dev.weir.queue.JobEnd;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A failure of a job whose handler overrides the queue's retry policy. */
+/** A job failure with which the handler overrides the queue's retry policy. */
 public final class RetryDecision extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -20,22 +20,25 @@ public final class RetryDecision extends RuntimeException {
     this.delay = delay;
   }
 
-  /** Runs the job again later without using an attempt. The handler must stop asking in the end. */
+  /**
+   * Reruns the job after a delay without consuming an attempt. The handler must eventually stop
+   * deferring.
+   */
   public static RetryDecision after(Duration delay, WeirException failure) {
     return new RetryDecision(failure, delay);
   }
 
-  /** Fails the job, even if the error is temporary and attempts are left. */
+  /** Fails the job, even if the error is transient and attempts remain. */
   public static RetryDecision never(WeirException failure) {
     return new RetryDecision(failure, null);
   }
 
-  /** The error that the job shows. */
+  /** Returns the error to show on the job. */
   public WeirException failure() {
     return failure;
   }
 
-  /** Whether the job runs again. */
+  /** Returns whether the job will run again. */
   public boolean isRetried() {
     return delay != null;
   }

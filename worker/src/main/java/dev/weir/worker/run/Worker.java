@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes jobs from the queue, a few at a time, and sees each to its end. Jobs of kinds that it does
- * not know are left to others. Thread-safe.
+ * Claims jobs from the queue and runs a bounded number of them concurrently. Job kinds without a
+ * handler are left to other workers. Thread-safe.
  */
 public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -33,13 +33,16 @@ public final class Worker implements AutoCloseable {
   private static final long RENEWED_EVERY_MILLIS = 1_000;
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** About ten minutes: a result that is given up means that the job runs again. */
+  /**
+   * Number of attempts to store a job's outcome, spanning about ten minutes. If all fail, the job
+   * runs again.
+   */
   private static final int END_ATTEMPTS = 600;
 
   private static final int END_ATTEMPTS_WHEN_CLOSING = 10;
   private static final Duration STOPPED_WITHIN = Duration.ofSeconds(10);
 
-  /** Failures that may be over when the job is tried again. */
+  /** Transient errors, after which a job is retried. */
   private static final Set<ErrorCode> PASSING =
       Set.of(
           ErrorCode.UNAVAILABLE,
@@ -63,10 +66,10 @@ public final class Worker implements AutoCloseable {
   private volatile boolean queueAnswers = true;
 
   /**
-   * Begins to work.
+   * Starts the worker threads.
    *
-   * @param name of this worker, for people
-   * @param jobsMax that it does at once
+   * @param name human-readable name of this worker
+   * @param jobsMax maximum number of concurrent jobs
    */
   public Worker(
       JobQueue queue, List<JobHandler> handlers, String name, int jobsMax, JobMetrics metrics) {
@@ -97,7 +100,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Whether a job that failed so may succeed when it is tried again. */
+  /** Returns whether an error is transient, so that a retry may succeed. */
   public static boolean isPassing(ErrorCode code) {
     return PASSING.contains(code);
   }
@@ -112,19 +115,21 @@ public final class Worker implements AutoCloseable {
         queueAnswers = true;
         claim.ifPresent(this::run);
       } catch (InterruptedException e) {
-        // Only close() interrupts a thread that has no job.
+        // Only close() interrupts an idle thread.
         return;
       } catch (WeirException e) {
-        // While it closes, this is only that the thread was interrupted in the middle of a call.
+        // During shutdown, the error only means that the thread was interrupted during a call.
         if (closing.getCount() > 0) {
           if (queueAnswers) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("jobs are paused");
+            LOG.atWarn()
+                .addKeyValue("reason", e.getMessage())
+                .log("job processing paused because a dependency is unavailable");
           }
           queueAnswers = false;
           pause();
         }
       } catch (RuntimeException e) {
-        LOG.error("a worker's thread failed and goes on", e);
+        LOG.error("unexpected error in worker thread; continuing", e);
         pause();
       }
     }
@@ -165,10 +170,10 @@ public final class Worker implements AutoCloseable {
             .addKeyValue("attempt", job.attempt())
             .log("job " + describe(end));
       } else {
-        LOG.atWarn().addKeyValue("job", job.id()).log("the claim was lost: another worker has it");
+        LOG.atWarn().addKeyValue("job", job.id()).log("job claim was lost to another worker");
       }
     } finally {
-      // Until its end is stored, the job is this worker's.
+      // Keep renewing the claim until the outcome is stored.
       renewing.cancel(false);
     }
   }
@@ -200,16 +205,19 @@ public final class Worker implements AutoCloseable {
           : new JobEnd.Failed(
               ErrorBody.of(e, null).error(), PASSING.contains(e.code()), attempt.errorAccess());
     } catch (RuntimeException | Error e) {
-      LOG.atError().addKeyValue("job", attempt.job().id()).setCause(e).log("a job's defect");
+      LOG.atError()
+          .addKeyValue("job", attempt.job().id())
+          .setCause(e)
+          .log("job failed with an unexpected exception");
       WeirException failure =
           new WeirException(
               ErrorCode.INTERNAL,
-              "The job failed inside of Weir: " + e.getClass().getSimpleName() + ".",
-              "The log of the worker "
+              "The job failed with an internal error: " + e.getClass().getSimpleName() + ".",
+              "Search the log of worker "
                   + name
-                  + " has the details under "
+                  + " for "
                   + attempt.job().id()
-                  + ".",
+                  + " to find the details.",
               e);
       return new JobEnd.Failed(ErrorBody.of(failure, null).error(), true);
     }
@@ -241,11 +249,11 @@ public final class Worker implements AutoCloseable {
       case JobEnd.Failed failed -> "failed: " + failed.error().code();
       case JobEnd.Deferred deferred -> "deferred: " + deferred.error().code();
       case JobEnd.Cancelled cancelled -> "cancelled";
-      case JobEnd.Released released -> "given back";
+      case JobEnd.Released released -> "released";
     };
   }
 
-  /** Gives the jobs that it does to other workers, or to this one when it starts again. */
+  /** Stops the worker and returns its running jobs to the queue. */
   @Override
   public void close() {
     closing.countDown();
@@ -261,7 +269,7 @@ public final class Worker implements AutoCloseable {
   private static void join(Thread thread, long end) {
     try {
       if (!thread.join(Duration.ofNanos(Math.max(1, end - System.nanoTime())))) {
-        LOG.warn("{} is cut off in the middle of a job", thread.getName());
+        LOG.warn("{} did not finish its job before the shutdown timeout", thread.getName());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

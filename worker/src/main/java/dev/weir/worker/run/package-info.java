@@ -1,4 +1,4 @@
-/** Takes jobs from the queue and sees each to its end. */
+/** The job execution loop: claiming, running, retrying and completing jobs. */
 @NullMarked
 package dev.weir.worker.run;
 

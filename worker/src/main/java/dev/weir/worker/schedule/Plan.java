@@ -17,15 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When a stored object runs by itself.
+ * The schedule and table triggers of a stored notebook or report.
  *
- * @param key names it
- * @param version that this was read from
- * @param authorId the user who last changed it
- * @param label for people, {@code Notebook default/by-hour}
- * @param definition the schedule as text: another one is another schedule
- * @param timetable null: not by the clock
- * @param after tables whose new snapshot sets it off
+ * @param version the object version from which the plan was read
+ * @param authorId the user who last changed the object
+ * @param label human-readable name, such as {@code Notebook default/by-hour}
+ * @param definition the schedule and triggers as a string, used to detect changes
+ * @param timetable the time-based schedule, or null
+ * @param after tables whose new snapshots trigger a run
  */
 record Plan(
     ContentKey key,
@@ -37,11 +36,12 @@ record Plan(
     List<String> after) {
   private static final Logger LOG = LoggerFactory.getLogger(Plan.class);
 
-  // A newer version may have stored more.
+  // Ignore unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /**
-   * What the resource says; one that makes no sense, as releases before this one took, never runs.
+   * Reads the plan from a resource. An invalid schedule, which older releases accepted, never
+   * fires.
    */
   static Plan of(StoredContent stored) {
     try {
@@ -75,7 +75,7 @@ record Plan(
           schedule.isObject() ? timetable(JSON.treeToValue(schedule, Schedule.class), label) : null,
           after);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored resource is not JSON", e);
+      throw new IllegalStateException("a stored resource is not valid JSON", e);
     }
   }
 
@@ -83,17 +83,17 @@ record Plan(
     try {
       return Timetable.of(schedule);
     } catch (WeirException e) {
-      LOG.warn("{} never runs: its schedule is wrong: {}", label, e.getMessage());
+      LOG.warn("{} will not run because its schedule is invalid: {}", label, e.getMessage());
       return null;
     }
   }
 
-  /** Whether it ever runs by itself. */
+  /** Returns whether the object has a schedule or a table trigger. */
   boolean isScheduled() {
     return timetable != null || !after.isEmpty();
   }
 
-  /** When it is due next by the clock, in milliseconds since 1970; null: never. */
+  /** Returns the next scheduled time in epoch milliseconds, or null if there is none. */
   @Nullable Long nextAfter(Instant now) {
     return timetable == null ? null : timetable.next(now).map(Instant::toEpochMilli).orElse(null);
   }

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The plans of all stored objects. Reads those that have changed. For one thread. */
+/**
+ * Caches the plans of all notebooks and reports, reloading those that have changed. Not
+ * thread-safe.
+ */
 final class Plans {
   private final ScheduleRepository schedules;
   private final ContentRepository contents;
@@ -20,7 +23,7 @@ final class Plans {
     this.contents = new ContentRepository(database);
   }
 
-  /** Those that run by themselves, as they are stored now. */
+  /** Returns the current plans that have a schedule or a table trigger. */
   List<Plan> load() {
     Map<ContentKey, Long> versions = new HashMap<>(schedules.listVersions(ContentKind.NOTEBOOK));
     versions.putAll(schedules.listVersions(ContentKind.REPORT));

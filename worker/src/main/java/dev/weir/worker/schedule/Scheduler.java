@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queues the jobs of schedules at their times; runs none itself. Of several, one does it and the
- * others are ready to. Thread-safe.
+ * Submits jobs when their schedules are due, without running them. Among several schedulers, one
+ * holds the leader lock and the others stand by. Thread-safe.
  */
 public final class Scheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
   private static final String LOCK = "scheduler";
   private static final long EVERY_MILLIS = 1_000;
 
-  /** One look at the clock in so many is also one at tables. */
+  /** Number of ticks between checks of table triggers. */
   private static final int TABLES_EVERY = 5;
 
-  /** As {@link #TABLES_EVERY}, for what tables need: every five minutes. */
+  /** Number of ticks between table maintenance checks, which is five minutes. */
   private static final int UPKEEP_EVERY = 300;
 
   private final Locks locks;
@@ -35,7 +35,7 @@ public final class Scheduler implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
-  /** Begins at once. */
+  /** Starts the scheduler thread. */
   public Scheduler(
       MetadataDatabase database,
       Coordination coordination,
@@ -60,11 +60,13 @@ public final class Scheduler implements AutoCloseable {
         }
       } catch (WeirException e) {
         if (!told) {
-          LOG.atWarn().addKeyValue("reason", e.getMessage()).log("schedules wait");
+          LOG.atWarn()
+              .addKeyValue("reason", e.getMessage())
+              .log("scheduling paused because a dependency is unavailable");
         }
         told = true;
       } catch (RuntimeException e) {
-        LOG.error("the scheduler failed and goes on", e);
+        LOG.error("unexpected error in scheduler; continuing", e);
       }
     } while (!isClosedWithin(EVERY_MILLIS));
   }

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Which snapshots tables have now. Thread-safe. */
+/** Reads the current snapshots of trigger tables. Thread-safe. */
 final class SnapshotWatch {
   private static final String DEFAULT_NAMESPACE = "default";
 
@@ -22,8 +22,8 @@ final class SnapshotWatch {
   }
 
   /**
-   * One line for all tables of a plan that have rows or had some: another line means that one of
-   * them has changed.
+   * Returns a fingerprint of the current snapshots of a plan's trigger tables, skipping tables
+   * without a snapshot. It changes whenever one of the tables does.
    */
   String look(Plan plan) {
     ResolveRequest.Builder request =

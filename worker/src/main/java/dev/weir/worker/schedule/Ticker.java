@@ -19,15 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queues what is due. A job's key names the time that it is for, so that two that do this at once,
- * or one that was stopped in the middle, still make one job of each time.
+ * Submits the jobs that are due. A job's key includes its scheduled time, so concurrent or
+ * interrupted schedulers still create only one job per time.
  *
- * <ul>
- *   <li>Times that were missed, because nothing ran, are made up for by one job.
- *   <li>A time that comes while the job before has not ended is left out.
- * </ul>
- *
- * For one thread.
+ * <p>Times missed while no scheduler was running are caught up by a single job. A time that arrives
+ * while the previous job is still running is skipped. Not thread-safe.
  */
 final class Ticker {
   private static final Logger LOG = LoggerFactory.getLogger(Ticker.class);
@@ -45,15 +41,15 @@ final class Ticker {
     this.queue = queue;
   }
 
-  /** Forgets what others may have changed. */
+  /** Clears the cached schedule states, which another leader may have changed. */
   void begin() {
     remembered.clear();
   }
 
   /**
-   * Queues what is due.
+   * Submits the jobs that are due.
    *
-   * @param tables whether to look at tables, too
+   * @param tables whether to check table triggers too
    */
   void tick(Instant now, boolean tables) {
     for (Plan plan : plans.load()) {
@@ -63,7 +59,7 @@ final class Ticker {
         LOG.atWarn()
             .addKeyValue("object", plan.label())
             .addKeyValue("reason", e.getMessage())
-            .log("not queued, and tried again");
+            .log("failed to submit scheduled job; will retry");
       }
     }
   }
@@ -74,7 +70,8 @@ final class Ticker {
             plan.key(), key -> states.find(key).orElse(new ScheduleState("", null, null, null)));
     Long next = plan.nextAfter(now);
     if (!state.definition().equals(plan.definition())) {
-      // Tables that it waits for set it off at once: it has not run on what they have.
+      // Reset the snapshots so that table triggers fire immediately: this plan has not run on the
+      // current data.
       remember(plan, new ScheduleState(plan.definition(), next, null, state.lastJob()));
       return;
     }
@@ -83,7 +80,7 @@ final class Ticker {
       String job = isBusy(state) ? state.lastJob() : submit(plan, "at " + due);
       remember(plan, new ScheduleState(plan.definition(), next, state.snapshots(), job));
     } else if (due != null && next != null && next < due) {
-      // The clock was set back.
+      // The system clock was set back.
       remember(
           plan, new ScheduleState(plan.definition(), next, state.snapshots(), state.lastJob()));
     } else if (tables && !plan.after().isEmpty() && !isBusy(state)) {
@@ -101,7 +98,10 @@ final class Ticker {
     return last != null && queue.find(last).map(Ticker::blocksNextRun).orElse(false);
   }
 
-  /** A report may retry one recipient for an hour; the others must get their reports meanwhile. */
+  /**
+   * Returns whether a job delays the next run. A report that is retrying one recipient, for up to
+   * an hour, must not delay the other recipients.
+   */
   private static boolean blocksNextRun(Job job) {
     boolean retriesDelivery = job.kind().equals(ContentKind.REPORT.label()) && job.error() != null;
     return !job.state().isFinal() && !retriesDelivery;

@@ -1,4 +1,4 @@
-/** Queues jobs at their times. */
+/** Submits notebook and report jobs on schedules and table changes. */
 @NullMarked
 package dev.weir.worker.schedule;
 
