@@ -3,22 +3,23 @@ package dev.weir.storage;
 import java.time.Duration;
 
 /**
- * Shortens the time for which requests of the calling thread wait for an unreachable object store.
- * Meant for callers that have a shorter deadline of their own or can do without the result. It is
- * scoped rather than passed because Iceberg's {@code FileIO} lies between them and the store.
+ * Shortens how long the calling thread's requests wait for an unreachable object store. For callers
+ * that have a shorter deadline or can proceed without the result. The limit is a scoped value
+ * rather than a parameter because Iceberg's {@code FileIO} sits between those callers and the
+ * store.
  */
 public final class OutageWait {
   private static final ScopedValue<Duration> LIMIT = ScopedValue.newInstance();
 
   private OutageWait() {}
 
-  /** Runs {@code work}; each of its requests waits for at most {@code limit}. */
+  /** Runs {@code work}, limiting the wait of each of its requests to {@code limit}. */
   public static <T, X extends Throwable> T atMost(Duration limit, ScopedValue.CallableOp<T, X> work)
       throws X {
     return ScopedValue.where(LIMIT, limit).call(work);
   }
 
-  /** The wait of the calling thread, given the store's configured wait. */
+  /** Returns the calling thread's wait limit, given the store's configured wait. */
   public static Duration limit(Duration configured) {
     Duration scoped = LIMIT.orElse(configured);
     return scoped.compareTo(configured) < 0 ? scoped : configured;

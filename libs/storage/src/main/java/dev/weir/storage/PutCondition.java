@@ -3,26 +3,26 @@ package dev.weir.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must hold for a put to happen. Checked and written as one atomic step.
+ * The precondition of a put. The check and the write are one atomic step.
  *
- * @param kind what is checked
- * @param etag what {@link Kind#IF_MATCH} compares; null otherwise
+ * @param kind the kind of check
+ * @param etag the expected ETag for {@link Kind#IF_MATCH}; null otherwise
  */
 public record PutCondition(Kind kind, @Nullable String etag) {
-  /** The kinds of condition. */
+  /** The kinds of precondition. */
   public enum Kind {
     NONE,
     IF_ABSENT,
     IF_MATCH
   }
 
-  /** Writes whatever is there. */
+  /** Writes unconditionally. */
   public static final PutCondition NONE = new PutCondition(Kind.NONE, null);
 
-  /** Writes only when there is no object of that key. */
+  /** Writes only if no object with the key exists. */
   public static final PutCondition IF_ABSENT = new PutCondition(Kind.IF_ABSENT, null);
 
-  /** Writes only when the object still has that etag. */
+  /** Writes only if the object still has the given ETag. */
   public static PutCondition ifMatch(String etag) {
     return new PutCondition(Kind.IF_MATCH, etag);
   }

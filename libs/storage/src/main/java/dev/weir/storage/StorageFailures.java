@@ -7,7 +7,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/** What a failure of a store means to the caller of a part. Pure. */
+/** Translates object store failures to Weir errors. */
 public final class StorageFailures {
   /** The start of the catalog's 503 message when it cannot reach the store; gateways match it. */
   public static final String CATALOG_ACCESS = "accessing the object store";
@@ -15,11 +15,10 @@ public final class StorageFailures {
   private StorageFailures() {}
 
   /**
-   * The coded failure for {@code failure}: {@code DISK_FULL}, {@code CORRUPT_DATA_FILE} for a
-   * missing object, {@code COMMIT_CONFLICT} for a condition that did not hold, otherwise {@code
-   * UNAVAILABLE}.
+   * Translates a failure to {@code DISK_FULL}, {@code CORRUPT_DATA_FILE} for a missing object,
+   * {@code COMMIT_CONFLICT} for a failed precondition, or otherwise {@code UNAVAILABLE}.
    *
-   * @param action what was tried, as the start of a sentence: {@code "writing table flights"}
+   * @param action the operation, as the subject of a sentence: {@code "writing table flights"}
    */
   public static WeirException toWeirException(String action, Throwable failure) {
     if (find(failure, WeirException.class) instanceof WeirException coded) {
@@ -29,13 +28,13 @@ public final class StorageFailures {
       return new WeirException(
           ErrorCode.DISK_FULL,
           action + " failed: the disk is full",
-          "Free space on the disk of the data folder, then try again.",
+          "Free space on the disk of the data directory, then try again.",
           failure);
     }
     if (find(failure, PreconditionFailedException.class) != null) {
       return new WeirException(
           ErrorCode.COMMIT_CONFLICT,
-          action + " failed: somebody else wrote the same object first",
+          action + " failed: another writer modified the same object concurrently",
           "Try again.",
           failure);
     }
@@ -56,8 +55,9 @@ public final class StorageFailures {
     if (find(failure, AccessDeniedException.class) != null) {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
-          action + " failed: the store refuses access",
-          "Check the credentials and rights of the object store, or the owner of the data folder.",
+          action + " failed: the object store denied access",
+          "Check the object store's credentials and permissions, or the owner of the "
+              + "data directory.",
           failure);
     }
     return new WeirException(
@@ -68,10 +68,10 @@ public final class StorageFailures {
   }
 
   /**
-   * The coded failure for a file that cannot be read: of the store when that does not answer or
-   * refuses access, otherwise {@code CORRUPT_DATA_FILE}.
+   * Returns the error for an unreadable file: the store's error if the store is unreachable or
+   * denies access, otherwise {@code CORRUPT_DATA_FILE}.
    *
-   * @param file what it is, as the end of a phrase: {@code "the metadata of a table"}
+   * @param file a noun phrase for the file: {@code "the metadata of a table"}
    */
   public static WeirException ofUnreadable(String file, Throwable failure) {
     return isUnavailable(failure)
@@ -84,8 +84,8 @@ public final class StorageFailures {
   }
 
   /**
-   * Whether the store was unreachable or denied access, or the wait for it was interrupted,
-   * anywhere in the chain of causes. Such a failure implies nothing about the stored objects.
+   * Returns whether any cause shows that the store was unreachable or denied access, or that the
+   * wait for it was interrupted. Such a failure implies nothing about the stored objects.
    */
   public static boolean isUnavailable(Throwable failure) {
     return find(failure, StoreUnreachableException.class) != null
@@ -93,7 +93,7 @@ public final class StorageFailures {
         || find(failure, InterruptedIOException.class) != null;
   }
 
-  /** Whether the disk under a folder was full, anywhere in the chain of causes. */
+  /** Returns whether any cause is a {@link DiskFullException}. */
   public static boolean isDiskFull(Throwable failure) {
     return find(failure, DiskFullException.class) != null;
   }

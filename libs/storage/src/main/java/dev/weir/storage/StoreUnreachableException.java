@@ -3,14 +3,14 @@ package dev.weir.storage;
 import java.io.IOException;
 
 /**
- * The store did not answer, or answered that it cannot now, however often it was asked. What it
- * holds may be as good as ever.
+ * Thrown when the store did not respond, or reported that it is unavailable, after all retries. The
+ * stored objects may well be intact.
  */
 public final class StoreUnreachableException extends IOException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param message with what the store said, if anything
+   * @param message includes the store's error response, if any
    */
   public StoreUnreachableException(String message, Throwable cause) {
     super(message, cause);

@@ -1,4 +1,4 @@
-/** The object store port and its implementations. */
+/** The object store interface and its implementations. */
 @NullMarked
 package dev.weir.storage;
 

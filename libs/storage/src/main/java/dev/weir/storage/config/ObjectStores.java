@@ -15,16 +15,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Opens the store that a configuration names. */
+/** Opens the object store described by a configuration. */
 public final class ObjectStores {
   private ObjectStores() {}
 
   /**
-   * The store of {@code config}; the caller closes it.
+   * Opens the store. The caller must close it.
    *
-   * @throws WeirException {@code INVALID_CONFIGURATION} with every setting that is wrong, {@code
-   *     DATA_FOLDER_UNUSABLE} for a folder that cannot be made or written, {@code UNAVAILABLE} for
-   *     a bucket that cannot be listed
+   * @throws WeirException {@code INVALID_CONFIGURATION} listing every invalid setting, {@code
+   *     DATA_FOLDER_UNUSABLE} if the directory cannot be created or written, {@code UNAVAILABLE} if
+   *     the bucket cannot be listed
    */
   public static ObjectStore open(StorageConfig config) {
     StorageConfigCheck.require(config);
@@ -40,8 +40,9 @@ public final class ObjectStores {
     } catch (IOException failure) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "folder " + folder + " cannot be used as an object store: " + failure,
-          "Check that it is a folder that this user may write to, on a disk with free space.",
+          "directory " + folder + " cannot be used as an object store: " + failure,
+          "Check that it is a directory that this user can write to, on a disk with "
+              + "free space.",
           failure);
     }
   }
@@ -49,7 +50,7 @@ public final class ObjectStores {
   private static ObjectStore openBucket(StorageConfig.S3 config) {
     ObjectStore store = S3ObjectStore.open(config);
     try {
-      // A wrong endpoint, key or bucket is said at the start, not by the first query.
+      // Report a wrong endpoint, credential or bucket at startup rather than on the first query.
       List<ObjectInfo> unused = OutageWait.atMost(Duration.ZERO, () -> store.list("", "", 1));
       return store;
     } catch (IOException failure) {

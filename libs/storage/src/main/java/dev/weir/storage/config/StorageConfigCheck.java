@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold for the settings of a store. Pure. */
+/** Validates the settings of an object store. */
 final class StorageConfigCheck {
   private static final int PART_BYTES_MIN = 5 * 1024 * 1024;
   private static final int PART_BYTES_MAX = 1024 * 1024 * 1024;
@@ -22,7 +22,7 @@ final class StorageConfigCheck {
   private StorageConfigCheck() {}
 
   /**
-   * @throws WeirException {@code INVALID_CONFIGURATION} that lists every problem
+   * @throws WeirException {@code INVALID_CONFIGURATION}, listing every problem
    */
   static void require(StorageConfig config) {
     List<String> problems =
@@ -33,8 +33,8 @@ final class StorageConfigCheck {
     if (!problems.isEmpty()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "the storage settings are wrong: " + String.join("; ", problems),
-          "Correct them all and start again.");
+          "invalid storage settings: " + String.join("; ", problems),
+          "Correct these settings and start again.");
     }
   }
 
@@ -49,7 +49,7 @@ final class StorageConfigCheck {
         problems.add("folder is not an absolute path");
       }
     } catch (InvalidPathException invalid) {
-      problems.add("folder is not a path: " + invalid.getMessage());
+      problems.add("folder is not a valid path: " + invalid.getMessage());
     }
     return problems;
   }
@@ -66,9 +66,11 @@ final class StorageConfigCheck {
     }
     require(isEndpoint(s3.endpoint()), problems, "endpoint is not an http or https URL");
     require(!s3.region().isBlank(), problems, "region is empty");
-    require(s3.bucket().matches(BUCKET), problems, "bucket is not a bucket name");
+    require(s3.bucket().matches(BUCKET), problems, "bucket is not a valid bucket name");
     require(
-        s3.prefix().isEmpty() || ObjectKeys.isKey(s3.prefix()), problems, "prefix is not a key");
+        s3.prefix().isEmpty() || ObjectKeys.isKey(s3.prefix()),
+        problems,
+        "prefix is not a valid object key");
     require(
         s3.credentialsRef().matches("(env|file):.+"),
         problems,

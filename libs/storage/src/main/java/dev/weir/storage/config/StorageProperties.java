@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link StorageConfig} as flat properties, as Iceberg hands them to a {@code FileIO}. Keys that
- * do not start with {@value #PREFIX} belong to others. Pure.
+ * Converts a {@link StorageConfig} to and from the flat properties that Iceberg passes to a {@code
+ * FileIO}. Keys that do not start with {@value #PREFIX} are ignored.
  */
 public final class StorageProperties {
   public static final String PREFIX = "weir.storage.";
@@ -47,7 +47,7 @@ public final class StorageProperties {
 
   private StorageProperties() {}
 
-  /** The properties that {@link #parse} reads back. */
+  /** Returns the properties in the format that {@link #parse} reads. */
   public static Map<String, String> format(StorageConfig config) {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put(KIND, config.kind().name().toLowerCase(Locale.ROOT));
@@ -72,10 +72,10 @@ public final class StorageProperties {
   }
 
   /**
-   * The configuration in {@code properties}.
+   * Parses the configuration.
    *
-   * @throws WeirException {@code INVALID_CONFIGURATION} with every key that is missing, unknown or
-   *     wrong
+   * @throws WeirException {@code INVALID_CONFIGURATION}, listing every missing, unknown or invalid
+   *     key
    */
   public static StorageConfig parse(Map<String, String> properties) {
     List<String> problems = new ArrayList<>();
@@ -96,7 +96,7 @@ public final class StorageProperties {
     if (config == null || !problems.isEmpty()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "the storage settings are wrong: " + String.join("; ", problems),
+          "invalid storage settings: " + String.join("; ", problems),
           "Known settings: " + String.join(", ", KNOWN));
     }
     return config;
@@ -144,7 +144,7 @@ public final class StorageProperties {
     try {
       return Integer.parseInt(value.strip());
     } catch (NumberFormatException expected) {
-      problems.add(key + " is '" + value + "', not a whole number below 2,147,483,648");
+      problems.add(key + " is '" + value + "', not an integer below 2,147,483,648");
       return absent;
     }
   }

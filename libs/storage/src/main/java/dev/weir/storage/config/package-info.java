@@ -1,4 +1,4 @@
-/** Checks the configuration of an object store and opens the store that it names. */
+/** Validates the object store configuration and opens the configured store. */
 @NullMarked
 package dev.weir.storage.config;
 

@@ -6,25 +6,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** What makes a change to a file system outlive a power cut. Stateless. */
+/** Makes file system changes durable across a power failure. */
 final class Durability {
   private Durability() {}
 
-  /** Waits until the bytes of a file are on the disk. */
+  /** Flushes a file's content to disk. */
   static void syncFile(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /** Waits until the names in a folder are on the disk. */
+  /** Flushes a directory's entries to disk. */
   static void syncFolder(Path folder) throws IOException {
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /** Makes a folder below {@code root} with its parents, each of them durable. */
+  /** Durably creates a directory under {@code root}, including its parents. */
   static void createFolders(Path root, Path folder) throws IOException {
     if (Files.isDirectory(folder)) {
       return;

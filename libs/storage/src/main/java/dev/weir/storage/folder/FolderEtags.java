@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Etags of files: inode, size and time of change. File systems stamp files by a clock that stands
- * still for milliseconds and give a freed inode away again, so two writes of one key in a row could
- * look alike; every write is therefore stamped with a microsecond that this JVM uses once. Two
- * processes may use the same microsecond, but not for the same inode of one key: writes of a key
- * exclude each other and each takes longer. Thread-safe.
+ * Computes ETags for files from their inode, size and modification time. File system clocks have
+ * only millisecond granularity and inodes are reused, so two consecutive writes of a key could get
+ * the same ETag. Each write is therefore stamped with a microsecond that is unique within this JVM.
+ * Two processes may use the same microsecond, but not for the same inode of a key: writes of a key
+ * are mutually exclusive and each takes longer than a microsecond. Thread-safe.
  */
 final class FolderEtags {
   private static final AtomicLong LAST_MICROS = new AtomicLong();
 
-  /** Gives a file that is not published yet its time of change. */
+  /** Sets a unique modification time on a file before it is published. */
   void stamp(Path file) throws IOException {
     long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     long micros = LAST_MICROS.updateAndGet(last -> Math.max(last + 1, now));

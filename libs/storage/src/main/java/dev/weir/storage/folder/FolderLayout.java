@@ -12,11 +12,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 
 /**
- * Where things are under the root of a folder store: an object is the file of its key; {@code
- * .weir-store/tmp} holds objects in the making, on the same disk so that a rename publishes them;
- * {@code .weir-store/locks} holds lock files. Immutable.
+ * The directory layout of a local store. Each object is the file at its key's path. {@code
+ * .weir-store/tmp} holds objects being written, on the same disk so that a rename publishes them,
+ * and {@code .weir-store/locks} holds lock files. Immutable.
  *
- * @param root the real path of the store's folder
+ * @param root the real path of the store's directory
  */
 record FolderLayout(Path root) {
 
@@ -29,10 +29,10 @@ record FolderLayout(Path root) {
   }
 
   /**
-   * The file of a key, which need not exist.
+   * Returns the path for a key; the file may not exist.
    *
-   * @throws IllegalArgumentException when it is not a key
-   * @throws IOException when a symbolic link is on the way
+   * @throws IllegalArgumentException if the key is invalid
+   * @throws IOException if the path goes through a symbolic link
    */
   Path fileOf(String key) throws IOException {
     Path file = resolve(key);
@@ -40,7 +40,7 @@ record FolderLayout(Path root) {
     return file;
   }
 
-  /** What is known of the object's file; empty when there is none, or no regular file. */
+  /** Returns the file's attributes; empty if it does not exist or is not a regular file. */
   Optional<BasicFileAttributes> attributesOf(Path file) throws IOException {
     try {
       BasicFileAttributes attributes =
@@ -49,7 +49,7 @@ record FolderLayout(Path root) {
     } catch (NoSuchFileException | NotDirectoryException expected) {
       return Optional.empty();
     } catch (IOException failure) {
-      // ENOTDIR has no exception of its own here: a file where the key wants a folder.
+      // ENOTDIR (a parent path is a regular file) has no specific exception here.
       if (!Files.isDirectory(file.getParent())) {
         return Optional.empty();
       }
@@ -72,9 +72,9 @@ record FolderLayout(Path root) {
   }
 
   /**
-   * A link that somebody put under the root must not lead reads or writes out of it, and an object
-   * must not have two keys. What is changed between this check and the access is not seen: the
-   * folder is trusted to belong to Weir.
+   * Rejects symbolic links under the root, which could redirect I/O outside it or give an object
+   * two keys. Changes between this check and the access are not detected: the directory is trusted
+   * to belong to Weir.
    */
   private void requireNoLink(String key, Path folder) throws IOException {
     Path existing = folder;
@@ -90,7 +90,7 @@ record FolderLayout(Path root) {
     try {
       return existing.toRealPath().equals(existing);
     } catch (NoSuchFileException removed) {
-      return true; // a folder that was emptied meanwhile; it led nowhere
+      return true; // the directory was removed concurrently, so it is not a link
     }
   }
 }

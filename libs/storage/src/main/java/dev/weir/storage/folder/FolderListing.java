@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One page of the keys under a folder, in the order of their UTF-8 bytes. A folder sorts as its
- * name with a slash behind, because that is how its keys start; folders that cannot hold a wanted
- * key are not entered. Used once, by one thread.
+ * Lists one page of keys under a directory, in UTF-8 byte order. A directory sorts as its name plus
+ * a slash, because that is how its keys start; directories that cannot contain a matching key are
+ * skipped. Single-use and not thread-safe.
  */
 final class FolderListing {
   private final Path root;
@@ -31,11 +31,13 @@ final class FolderListing {
     this.limit = limit;
   }
 
-  /** At most {@code limit} keys that start with the prefix and come behind {@code startAfter}. */
+  /**
+   * Returns up to {@code limit} keys that start with the prefix and sort after {@code startAfter}.
+   */
   List<String> keys() throws IOException {
     String deepest = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     Path start = root.resolve(deepest);
-    // What is not its own real path has a link in it, and holds no keys.
+    // A path that differs from its real path contains a symbolic link and has no keys.
     if (ObjectKeys.canStart(prefix)
         && Files.isDirectory(start)
         && start.toRealPath().toString().equals(textOf(deepest))) {
@@ -78,7 +80,7 @@ final class FolderListing {
         }
       }
     } catch (NoSuchFileException | NotDirectoryException expected) {
-      return List.of(); // removed while the page was read
+      return List.of(); // removed while the page was being listed
     } catch (DirectoryIteratorException failure) {
       throw failure.getCause();
     }

@@ -2,11 +2,14 @@ package dev.weir.storage.folder;
 
 import org.jspecify.annotations.Nullable;
 
-/** The forms in which clients write the URI of a file. Pure. */
+/** Parses the forms in which clients write a file URI. */
 final class FolderLocations {
   private FolderLocations() {}
 
-  /** The absolute path of {@code file:///p}, {@code file:/p} or {@code /p}; null for others. */
+  /**
+   * Returns the absolute path of {@code file:///p}, {@code file:/p} or {@code /p}; null for any
+   * other form.
+   */
   static @Nullable String pathOf(String location) {
     if (location.startsWith("file:///")) {
       return location.substring("file://".length());

@@ -11,16 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Mutual exclusion for the keys of one folder, among threads, stores and processes. Keys share
- * {@value #STRIPES} lock files, which stay: removing one while another process waits for it would
- * let both in. The operating system frees the locks of a process that dies. Thread-safe.
+ * Per-key mutual exclusion for a local store, across threads, store instances and processes. Keys
+ * share {@value #STRIPES} lock files, which are never deleted: deleting one while another process
+ * waits on it would let both proceed. The operating system releases the locks of a process that
+ * dies. Thread-safe.
  */
 final class FolderLocks {
   static final int STRIPES = 64;
 
   /**
-   * One lock a file for the whole JVM, because file locks are held by the process: two stores over
-   * one folder would not exclude each other.
+   * One lock per file for the whole JVM. File locks are held by the process, so they would not
+   * exclude two stores on the same directory.
    */
   private static final Map<Path, ReentrantLock> JVM_LOCKS = new ConcurrentHashMap<>();
 
@@ -30,12 +31,12 @@ final class FolderLocks {
     this.folder = folder;
   }
 
-  /** What runs under a lock. */
+  /** An action that runs under a lock. */
   interface Action<T> {
     T run() throws IOException;
   }
 
-  /** Runs {@code action} while nobody else runs one for the same key. */
+  /** Runs {@code action} while holding the lock for the key. */
   <T> T withLock(String key, Action<T> action) throws IOException {
     Path file = folder.resolve("stripe-" + Math.floorMod(key.hashCode(), STRIPES));
     ReentrantLock jvmLock = JVM_LOCKS.computeIfAbsent(file, ignored -> new ReentrantLock());
@@ -46,7 +47,7 @@ final class FolderLocks {
               FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
           FileLock held = channel.lock()) {
         if (!held.isValid()) {
-          throw new IOException("lock of " + file + " was lost");
+          throw new IOException("the lock on " + file + " was lost");
         }
         return action.run();
       }

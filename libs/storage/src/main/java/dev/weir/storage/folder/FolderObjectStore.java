@@ -25,13 +25,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object store in a folder: each object is the file of its key, so that other programs read the
- * same bytes. A put writes a temporary file, syncs it, renames it and syncs the folder, under a
- * lock that holds across processes; a reader sees the old object or the new one, never a part. Two
- * processes may share a folder on a local disk. Thread-safe.
+ * An object store in a local directory. Each object is a plain file at its key's path, so other
+ * programs can read it. A put writes a temporary file, syncs it, renames it and syncs the
+ * directory, under a cross-process lock; readers see the old or the new object, never a partial
+ * one. Several processes may share a directory on a local disk. Thread-safe.
  */
 public final class FolderObjectStore implements ObjectStore {
-  /** How long a temporary file is left alone before a start removes it. */
+  /** Minimum age of a temporary file before it is removed at startup. */
   public static final Duration TEMPORARY_AGE = Duration.ofHours(6);
 
   private static final String SCHEME = "file://";
@@ -47,15 +47,15 @@ public final class FolderObjectStore implements ObjectStore {
   }
 
   /**
-   * The store in {@code root}, which is made when it is not there.
+   * Opens the store in {@code root}, creating the directory if necessary.
    *
-   * @throws IOException when the folder cannot be made or written
+   * @throws IOException if the directory cannot be created or written
    */
   public static FolderObjectStore open(Path root) throws IOException {
     return open(root, TEMPORARY_AGE);
   }
 
-  /** As {@link #open(Path)} with another safety age for temporary files. */
+  /** Like {@link #open(Path)}, with a different minimum age for removing temporary files. */
   public static FolderObjectStore open(Path root, Duration temporaryAge) throws IOException {
     Files.createDirectories(root);
     FolderLayout layout = new FolderLayout(root.toRealPath());
@@ -77,7 +77,7 @@ public final class FolderObjectStore implements ObjectStore {
       int available = (int) Math.clamp(channel.size() - offset, 0, length);
       ByteBuffer bytes = ByteBuffer.allocate(available);
       while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
-        // A read may return less than was asked for.
+        // A read may return fewer bytes than requested.
       }
       return bytes.array();
     }
@@ -150,7 +150,8 @@ public final class FolderObjectStore implements ObjectStore {
       for (String key : keys) {
         publisher.infoOf(key, layout.root().resolve(key)).ifPresent(page::add);
       }
-      // An object deleted since its name was read leaves a gap; a short page would say "no more".
+      // An object deleted since it was listed leaves a gap. Fill it, because a short page signals
+      // the end.
       if (keys.size() < wanted) {
         break;
       }
@@ -206,7 +207,7 @@ public final class FolderObjectStore implements ObjectStore {
 
   @Override
   public void close() {
-    // Nothing is kept open between calls.
+    // No resources are held between calls.
   }
 
   @Override

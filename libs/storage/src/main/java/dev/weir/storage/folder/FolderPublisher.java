@@ -13,12 +13,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
-/** Makes complete files the objects of a folder store, each in one step. Thread-safe. */
+/** Atomically publishes complete files as objects of a local store. Thread-safe. */
 final class FolderPublisher {
-  /** How often a put makes the folders again that a delete on the same path removed as empty. */
+  /**
+   * Number of times a put recreates parent directories that a concurrent delete removed as empty.
+   */
   private static final int PUBLISH_ATTEMPTS_MAX = 100;
 
-  /** Free space below which a failed write is taken for a full disk, whatever its message says. */
+  /**
+   * With less free space than this, a failed write is treated as a full disk, regardless of its
+   * message.
+   */
   private static final long FREE_BYTES_MIN = 64 * 1024;
 
   private final FolderLayout layout;
@@ -30,7 +35,7 @@ final class FolderPublisher {
     this.locks = locks;
   }
 
-  /** Makes {@code source}, a complete file on the same disk, the object of {@code key}. */
+  /** Publishes {@code source}, a complete file on the same disk, as the object {@code key}. */
   ObjectInfo publish(String key, Path source, PutCondition condition) throws IOException {
     Path target = layout.fileOf(key);
     etags.stamp(source);
@@ -47,7 +52,10 @@ final class FolderPublisher {
     return info;
   }
 
-  /** {@code failure}, as a full disk where it is one. */
+  /**
+   * Returns a {@link DiskFullException} if the failure was caused by a full disk, otherwise {@code
+   * failure}.
+   */
   IOException explain(String key, long bytes, IOException failure) {
     if (failure instanceof DiskFullException || failure instanceof PreconditionFailedException) {
       return failure;
@@ -84,7 +92,7 @@ final class FolderPublisher {
         Durability.createFolders(layout.root(), target.getParent());
         if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
           throw new FileSystemException(
-              target.toString(), null, "key " + key + " is the folder of other objects");
+              target.toString(), null, "key " + key + " is the parent directory of other objects");
         }
         Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
         return;
@@ -100,12 +108,12 @@ final class FolderPublisher {
     try {
       Durability.syncFolder(target.getParent());
     } catch (NoSuchFileException removed) {
-      // Deleted again by somebody else, with its folder: there is nothing to make durable.
+      // Deleted concurrently with its directory, so there is nothing to make durable.
       return;
     }
   }
 
-  /** What is known of the object in {@code file}; empty when there is none. */
+  /** Returns the metadata of the object in {@code file}; empty if it does not exist. */
   Optional<ObjectInfo> infoOf(String key, Path file) throws IOException {
     return layout
         .attributesOf(file)

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** An object in the making: a temporary file that is renamed to the key's when it is closed. */
+/** An object being written: a temporary file that is renamed to the key's path on close. */
 final class FolderUpload extends ObjectStore.Upload {
   private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -47,8 +47,8 @@ final class FolderUpload extends ObjectStore.Upload {
     try {
       out.write(bytes, offset, length);
     } catch (IOException failure) {
-      // Asked before the temporary file is gone, and with it the reason. What would follow leaves a
-      // hole, so close() must not publish it.
+      // Check for a full disk before deleting the temporary file frees space. Then abort, because
+      // later writes would leave a gap that close() must not publish.
       IOException explained = publisher.explain(key, length, failure);
       abort();
       throw explained;
@@ -78,7 +78,7 @@ final class FolderUpload extends ObjectStore.Upload {
     }
     finished = true;
     try {
-      file.close(); // without what is still in the buffer
+      file.close(); // discards the buffered bytes
     } finally {
       Files.deleteIfExists(temporary);
     }
@@ -87,7 +87,7 @@ final class FolderUpload extends ObjectStore.Upload {
   @Override
   public ObjectInfo info() {
     if (info == null) {
-      throw new IllegalStateException("upload of " + key + " was not closed with success");
+      throw new IllegalStateException("upload of " + key + " was not closed successfully");
     }
     return info;
   }

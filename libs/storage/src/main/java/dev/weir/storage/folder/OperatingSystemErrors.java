@@ -2,13 +2,13 @@ package dev.weir.storage.folder;
 
 import java.io.IOException;
 
-/** What the JDK tells of the operating system's error numbers, which is only their text. */
+/** Recognizes operating system errors by their message, because the JDK does not expose errno. */
 final class OperatingSystemErrors {
   private OperatingSystemErrors() {}
 
   /**
-   * Whether the text is that of ENOSPC or EDQUOT. It may be in another language; callers look at
-   * the free space as well.
+   * Returns whether the message is that of ENOSPC or EDQUOT. It may be localized, so callers also
+   * check the free space.
    */
   static boolean isNoSpace(IOException failure) {
     String text = String.valueOf(failure.getMessage());

@@ -10,17 +10,17 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes what a process that died left in the temporary folder of a store. */
+/** Removes the temporary files that a crashed process left in a local store. */
 final class TemporarySweep {
   private static final Logger LOG = LoggerFactory.getLogger(TemporarySweep.class);
 
   private TemporarySweep() {}
 
   /**
-   * Deletes files that nobody wrote to for {@code age}: another process on the same folder may be
-   * in the middle of an upload.
+   * Deletes files that have not been modified for {@code age}. Newer files may be uploads in
+   * progress in another process.
    *
-   * @return how many were deleted
+   * @return the number of files deleted
    */
   static int sweep(Path folder, Duration age) throws IOException {
     Instant newest = Instant.now().minus(age);

@@ -1,4 +1,4 @@
-/** The object store in a folder of this machine. */
+/** The object store backed by a local directory. */
 @NullMarked
 package dev.weir.storage.folder;
 

@@ -9,9 +9,9 @@ import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.io.SupportsBulkOperations;
 
 /**
- * File access for the cleanup of one table. It reads any file, because references decide which
- * files are retained, and skips the deletion of files outside of the table's location. After a
- * failure it deletes nothing more, so that the metadata of the remaining files stays. Thread-safe.
+ * A FileIO for cleaning up one table. It reads any file, because references decide which files are
+ * retained, but skips deleting files outside the table's location. After a failed delete it deletes
+ * nothing more, so that the metadata of the remaining files is preserved. Thread-safe.
  */
 public final class GuardedFileIO implements SupportsBulkOperations {
   private static final long serialVersionUID = 1L;

@@ -13,13 +13,13 @@ import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confines access to the files that a table's metadata references to the table's location. Any
- * Iceberg client can commit a reference to any file, as {@code add_files} does. Following it would
- * disclose or delete the data of another table. Readers refuse such a table with PERMISSION_DENIED,
- * and deleters skip the file. Immutable.
+ * Ensures that only files inside a table's location are accessed through its metadata. Any Iceberg
+ * client can commit a reference to any file, as {@code add_files} does, and following it could
+ * disclose or delete another table's data. Readers reject such a table with PERMISSION_DENIED, and
+ * deleters skip the file. Immutable.
  *
- * @param table name of the table, for messages
- * @param location of the table
+ * @param table the table name, for messages
+ * @param location the table's location
  */
 public record LocationGuard(String table, String location) implements Serializable {
 
@@ -44,14 +44,14 @@ public record LocationGuard(String table, String location) implements Serializab
     return TableFolder.holds(location, file);
   }
 
-  /** Refuses a file outside of the location. */
+  /** Rejects a file outside the table's location. */
   public void require(String file) {
     if (!holds(file)) {
       throw refusal();
     }
   }
 
-  /** Refuses a data file, or a delete file that applies to it, outside of the location. */
+  /** Rejects a scan task whose data file or delete files are outside the table's location. */
   public FileScanTask require(FileScanTask task) {
     require(task.file().location());
     task.deletes().forEach(delete -> require(delete.location()));
@@ -59,10 +59,10 @@ public record LocationGuard(String table, String location) implements Serializab
   }
 
   /**
-   * Refuses a manifest list or manifest outside of the location, before it is read. Manifests
-   * contain the column bounds of their files.
+   * Rejects a manifest list or manifest outside the table's location before it is read, because
+   * manifests contain column bounds.
    *
-   * @param snapshot null for a table that has none
+   * @param snapshot null if the table has no snapshot
    */
   public void requireManifests(@Nullable Snapshot snapshot, FileIO io) {
     if (snapshot == null) {
@@ -80,15 +80,15 @@ public record LocationGuard(String table, String location) implements Serializab
   }
 
   /**
-   * Plans a scan for a caller that only uses the manifest entries. Files outside of the location
-   * are included, so that a user can find them.
+   * Plans a scan for a caller that only uses the manifest entries. Files outside the table's
+   * location are included, so that a user can find them.
    */
   public static CloseableIterable<FileScanTask> listEntries(TableScan scan) {
     of(scan.table()).requireManifests(scan.snapshot(), scan.table().io());
     return scan.planFiles();
   }
 
-  /** File access that deletes only inside of the location. */
+  /** Returns a FileIO that deletes only inside the table's location. */
   public GuardedFileIO restrictDeletes(FileIO io) {
     return new GuardedFileIO(io, this);
   }
@@ -96,8 +96,8 @@ public record LocationGuard(String table, String location) implements Serializab
   private WeirException refusal() {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
-        "table " + table + " names data files outside of its folder, which are not read",
-        "Files of a table are under its location: write them there with the engine that committed"
-            + " them, or go back to a snapshot without them.");
+        "table " + table + " references data files outside of its folder, which Weir does not read",
+        "Rewrite the files under the table's location with the engine that committed "
+            + "them, or roll back to a snapshot without them.");
   }
 }

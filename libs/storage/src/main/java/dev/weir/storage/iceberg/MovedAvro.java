@@ -14,17 +14,17 @@ import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.generic.GenericRecord;
 
 /**
- * Changes records of Avro files and leaves everything else as its writer had it: schema, codec,
- * metadata and fields that this version does not know. Stateless.
+ * Rewrites the records of an Avro file, preserving everything else: schema, codec, metadata and
+ * fields unknown to this version.
  */
 final class MovedAvro {
   private MovedAvro() {}
 
   /**
-   * Replaces the object when a record of it changes.
+   * Replaces the object if any record changes.
    *
-   * @param change whether it has changed the record
-   * @return the object's size afterwards
+   * @param change may modify a record, and returns whether it did
+   * @return the object's resulting size
    */
   static long rewrite(ObjectStore store, String key, Predicate<GenericRecord> change)
       throws IOException {

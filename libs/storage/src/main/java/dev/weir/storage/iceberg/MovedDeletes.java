@@ -26,14 +26,14 @@ import org.apache.iceberg.FileContent;
 import org.apache.iceberg.MetadataColumns;
 
 /**
- * The entries of manifests, and the files of deletes that they name, which name data files
- * themselves: position deletes in a column, deletion vectors in the footer of their Puffin file.
- * Thread-safe.
+ * Relocates manifest entries and the delete files they reference. Delete files contain data file
+ * locations themselves: position deletes in a column, deletion vectors in the footer of their
+ * Puffin file. Thread-safe.
  */
 final class MovedDeletes {
   private static final String DATA_FILE_OF_VECTOR = "referenced-data-file";
 
-  /** Behind the payload of a Puffin footer: its length, the flags, and {@code PFA1}. */
+  /** Size of the fields after a Puffin footer's payload: its length, the flags and {@code PFA1}. */
   private static final int FOOTER_END_BYTES = 12;
 
   private static final int MAGIC_BYTES = 4;
@@ -50,7 +50,10 @@ final class MovedDeletes {
     this.positions = positions;
   }
 
-  /** Makes one entry of a manifest true, and before it what it names; whether it has changed. */
+  /**
+   * Relocates a manifest entry, after first relocating its delete file. Returns whether the entry
+   * changed.
+   */
   boolean bringEntry(GenericRecord entry) {
     GenericRecord file = (GenericRecord) entry.get("data_file");
     boolean changed = replace(file, "file_path") | replace(file, "referenced_data_file");
@@ -82,8 +85,8 @@ final class MovedDeletes {
   }
 
   /**
-   * Bounds of the column with the data files' locations. One that was cut short cannot be made
-   * true; without it readers look into the file.
+   * Relocates the bounds of the file path column. A truncated bound cannot be relocated and is
+   * dropped; readers then open the file instead.
    */
   private boolean replaceBounds(GenericRecord file, String field) {
     if (!file.hasField(field) || !(file.get(field) instanceof Collection<?> bounds)) {
@@ -118,7 +121,7 @@ final class MovedDeletes {
         case "PARQUET" -> positions.rewrite(key, locations::today);
         case "AVRO" -> MovedAvro.rewrite(store, key, row -> replace(row, "file_path"));
         case "PUFFIN" -> rewriteVectors(key);
-        // Not a format that Weir reads.
+        // Weir does not read other formats.
         default -> size;
       };
     } catch (NoSuchFileException | IllegalArgumentException missing) {
@@ -128,7 +131,7 @@ final class MovedDeletes {
     }
   }
 
-  /** Everything but the footer stays as it is: entries of manifests point into the file. */
+  /** Rewrites only the footer, because manifest entries hold offsets into the rest of the file. */
   private long rewriteVectors(String key) throws IOException {
     byte[] old;
     try (InputStream in = store.open(key, 0)) {
@@ -139,7 +142,8 @@ final class MovedDeletes {
     int length = file.getInt(end);
     boolean compressed = (file.get(end + Integer.BYTES) & 1) != 0;
     if (compressed) {
-      throw new IOException("the footer of " + key + " is compressed, which no vector's is");
+      throw new IOException(
+          "the footer of " + key + " is compressed, which is not supported for deletion vectors");
     }
     JsonNode footer = json.readTree(old, end - length, length);
     boolean changed = false;

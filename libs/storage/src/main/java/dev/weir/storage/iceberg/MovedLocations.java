@@ -9,9 +9,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locations that were written when the store was elsewhere, and where the same files are today.
- * Nobody has to know where it was: that is what stands in front of a key that the store has.
- * Thread-safe.
+ * Maps locations written before a store was moved to the current locations of the same files. The
+ * former root need not be known: it is inferred as the prefix before a key that exists in the
+ * store. Thread-safe.
  */
 final class MovedLocations {
   private final ObjectStore store;
@@ -20,7 +20,7 @@ final class MovedLocations {
   private final List<String> formerRoots = new CopyOnWriteArrayList<>();
 
   /**
-   * @param folder key prefix that every key here has, no slash at either end
+   * @param folder the key prefix of all relocated files, without leading or trailing slash
    */
   MovedLocations(ObjectStore store, String folder) {
     this.store = store;
@@ -29,12 +29,15 @@ final class MovedLocations {
     this.root = location.substring(0, location.length() - folder.length());
   }
 
-  /** Whether the location is where the store is today. */
+  /** Returns whether the location is under the store's current root. */
   boolean isTrue(String location) {
     return location.startsWith(root + folder + "/");
   }
 
-  /** Where the file or folder is today; the text itself when it names nothing that is here. */
+  /**
+   * Returns the current location of a file or folder, or the argument unchanged if it refers to
+   * nothing in this store.
+   */
   String today(String location) {
     if (isTrue(location)) {
       return location;

@@ -25,9 +25,9 @@ import org.apache.avro.generic.GenericRecord;
 
 /**
  * Makes tables and views readable again after their store was copied, renamed or restored
- * elsewhere. Iceberg's metadata names each file by its whole location, and clients read it
- * themselves, so it is the files that have to be right. They keep their names and are replaced in
- * place, each after those that it names: cut off anywhere, the same is done again. Thread-safe.
+ * elsewhere. Iceberg metadata refers to files by absolute location and clients read it directly, so
+ * the files themselves must be rewritten. Each is replaced in place, after the files it references,
+ * so an interrupted run can simply be repeated. Thread-safe.
  */
 public final class MovedTables {
   private static final ObjectMapper JSON = JsonMappers.EXACT_DECIMALS;
@@ -38,8 +38,8 @@ public final class MovedTables {
   private final Map<String, Long> manifests = new ConcurrentHashMap<>();
 
   /**
-   * @param folder key prefix of all tables, no slash at either end
-   * @param positions rewrites what needs a reader of Parquet
+   * @param folder the key prefix of all tables, without leading or trailing slash
+   * @param positions rewrites the delete files that need a Parquet reader
    */
   public MovedTables(ObjectStore store, String folder, PositionDeletes positions) {
     this.store = store;
@@ -47,29 +47,29 @@ public final class MovedTables {
     this.deletes = new MovedDeletes(store, locations, positions);
   }
 
-  /** Rewrites files of position deletes, which name data files in their rows. */
+  /** Rewrites position delete files, whose rows contain data file locations. */
   @FunctionalInterface
   public interface PositionDeletes {
     /**
-     * Replaces a Parquet file.
+     * Rewrites a Parquet file in place.
      *
-     * @param today where the data file is that a row names
-     * @return its size afterwards
+     * @param today maps a data file's location to its current location
+     * @return the file's resulting size
      */
     long rewrite(String key, UnaryOperator<String> today) throws IOException;
   }
 
-  /** Whether the metadata file is where its location says. */
+  /** Returns whether the metadata location is under the store's current root. */
   public boolean isTrue(String metadataLocation) {
     return locations.isTrue(metadataLocation);
   }
 
   /**
-   * Makes every location in the files of a table or view true.
+   * Relocates every location in the files of a table or view.
    *
-   * @param metadataLocation of its current metadata file, as it was
-   * @return as it is today
-   * @throws NoSuchFileException when the metadata file is not in the store
+   * @param metadataLocation the former location of its current metadata file
+   * @return the new location of that metadata file
+   * @throws NoSuchFileException if the metadata file is not in the store
    */
   public String bring(String metadataLocation) throws IOException {
     String today = locations.today(metadataLocation);
@@ -119,15 +119,16 @@ public final class MovedTables {
                 today, length, key -> MovedAvro.rewrite(store, key, deletes::bringEntry)));
   }
 
-  /** What is done to an object; its size afterwards. */
+  /** Rewrites an object and returns its resulting size. */
   private interface Step {
     long run(String key) throws IOException;
   }
 
   /**
-   * A snapshot that is damaged already must not keep the others from being read.
+   * Ignores a missing object, so that an already damaged snapshot does not make the others
+   * unreadable.
    *
-   * @param size that the object is said to have, which is kept when it is missing
+   * @param size the object's recorded size, returned if it is missing
    */
   private long unlessMissing(String location, long size, Step step) {
     try {
@@ -150,7 +151,7 @@ public final class MovedTables {
         store.put(key, bytes.toByteArray(), PutCondition.NONE);
       }
     } catch (NoSuchFileException removed) {
-      // Old metadata files may be deleted; the list of them stays for a while.
+      // Old metadata files may have been deleted while still listed in the metadata log.
       return;
     }
   }
@@ -166,7 +167,10 @@ public final class MovedTables {
     return key.endsWith(".gz.metadata.json") || key.endsWith(".metadata.json.gz");
   }
 
-  /** Replaces every text that is a location, in whichever field: each version adds some. */
+  /**
+   * Relocates every string that is a location, in any field, because each format version adds
+   * location fields.
+   */
   private boolean replace(JsonNode node) {
     boolean changed = false;
     if (node instanceof ObjectNode object) {

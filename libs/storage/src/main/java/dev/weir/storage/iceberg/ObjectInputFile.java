@@ -8,7 +8,9 @@ import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.InputFile;
 import org.apache.iceberg.io.SeekableInputStream;
 
-/** An object that Iceberg reads. Its length is asked for once. Thread-safe. */
+/**
+ * An Iceberg input file backed by an object. Its length is fetched once and cached. Thread-safe.
+ */
 final class ObjectInputFile implements InputFile {
   static final long LENGTH_UNKNOWN = -1;
 
@@ -55,7 +57,7 @@ final class ObjectInputFile implements InputFile {
     try {
       return store.head(key).isPresent();
     } catch (IOException failure) {
-      throw new RuntimeIOException(failure, "cannot look for %s", location);
+      throw new RuntimeIOException(failure, "cannot check whether %s exists", location);
     }
   }
 

@@ -9,7 +9,7 @@ import java.util.NoSuchElementException;
 import java.util.function.Function;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 
-/** All objects of a prefix, page by page. Not thread-safe. */
+/** Iterates over all objects with a prefix, fetching one page at a time. Not thread-safe. */
 final class ObjectListingIterator implements Iterator<ObjectInfo> {
   private final ObjectStore store;
   private final String prefix;
@@ -61,7 +61,7 @@ final class ObjectListingIterator implements Iterator<ObjectInfo> {
     try {
       page = store.list(prefix, last, pageSize);
     } catch (IOException failure) {
-      throw new RuntimeIOException(failure, "cannot list what starts with %s", prefix);
+      throw new RuntimeIOException(failure, "cannot list objects with the prefix %s", prefix);
     }
     next = 0;
     complete = page.size() < pageSize;

@@ -9,7 +9,10 @@ import org.apache.iceberg.io.InputFile;
 import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.io.PositionOutputStream;
 
-/** An object that Iceberg writes. It is there when its stream was closed. Thread-safe. */
+/**
+ * An Iceberg output file backed by an object, which becomes visible when its stream is closed.
+ * Thread-safe.
+ */
 final class ObjectOutputFile implements OutputFile {
   private final ObjectStore store;
   private final String location;
@@ -24,12 +27,12 @@ final class ObjectOutputFile implements OutputFile {
   /**
    * {@inheritDoc}
    *
-   * <p>Of two writers that start at once, the second one to close gets the error.
+   * <p>If two writers start concurrently, the second to close gets the error.
    */
   @Override
   public PositionOutputStream create() {
     if (toInputFile().exists()) {
-      throw new AlreadyExistsException("there is an object at %s already", location);
+      throw new AlreadyExistsException("an object already exists at %s", location);
     }
     return open(PutCondition.IF_ABSENT);
   }

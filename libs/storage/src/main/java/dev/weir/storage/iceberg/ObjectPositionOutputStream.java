@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.io.PositionOutputStream;
 
-/** Counts what goes into an upload. Not thread-safe. */
+/** Tracks the number of bytes written to an upload. Not thread-safe. */
 final class ObjectPositionOutputStream extends PositionOutputStream {
   private final ObjectStore.Upload upload;
   private final String location;
@@ -44,7 +44,7 @@ final class ObjectPositionOutputStream extends PositionOutputStream {
     try {
       upload.close();
     } catch (PreconditionFailedException taken) {
-      throw new AlreadyExistsException(taken, "there is an object at %s already", location);
+      throw new AlreadyExistsException(taken, "an object already exists at %s", location);
     }
   }
 }

@@ -12,11 +12,11 @@ import org.apache.iceberg.io.SeekableInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an object from any position. A sequential read is one request; a short step forward reads
- * on, a longer one or a step back makes a new request. Not thread-safe.
+ * A seekable stream over an object. A sequential read uses one request. A short forward seek skips
+ * within that request; a longer or backward seek starts a new one. Not thread-safe.
  */
 final class ObjectSeekableInputStream extends SeekableInputStream implements RangeReadable {
-  /** A step forward up to so many bytes is cheaper to read than to ask for anew. */
+  /** Skipping forward by up to this many bytes is cheaper than a new request. */
   private static final int SKIP_BYTES_MAX = 256 * 1024;
 
   private final ObjectStore store;
@@ -25,10 +25,10 @@ final class ObjectSeekableInputStream extends SeekableInputStream implements Ran
   private final LongSupplier length;
   private @Nullable InputStream in;
 
-  /** Where {@code in} stands. */
+  /** The position of {@code in}. */
   private long streamPosition;
 
-  /** Where the next byte is read from. */
+  /** The position of the next read. */
   private long position;
 
   private boolean closed;

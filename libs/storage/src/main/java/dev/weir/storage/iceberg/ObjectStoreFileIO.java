@@ -19,13 +19,13 @@ import org.apache.iceberg.io.SupportsPrefixOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iceberg's file access over an {@link ObjectStore}: the only way in which Weir reads and writes
- * table metadata. Made over a store that its caller closes, or by class name ({@code io-impl}) from
- * the properties of {@link StorageProperties}, in which case it opens its own and closes it.
- * Serialises as its properties. Thread-safe.
+ * An Iceberg FileIO backed by an {@link ObjectStore}; Weir reads and writes all table metadata
+ * through it. It either wraps a store that the caller closes, or is created by class name ({@code
+ * io-impl}) from {@link StorageProperties}, in which case it opens and closes its own store. Only
+ * its properties are serialized. Thread-safe.
  *
- * <p>Errors are Iceberg's: {@code NotFoundException}, {@code AlreadyExistsException}, {@link
- * RuntimeIOException}; {@link IllegalArgumentException} for a location outside the store.
+ * <p>Throws Iceberg's {@code NotFoundException}, {@code AlreadyExistsException} and {@link
+ * RuntimeIOException}, and {@link IllegalArgumentException} for a location outside the store.
  */
 public final class ObjectStoreFileIO
     implements FileIO, SupportsBulkOperations, SupportsPrefixOperations {
@@ -37,12 +37,12 @@ public final class ObjectStoreFileIO
   private transient @Nullable ObjectStore store;
   private transient boolean owned;
 
-  /** For Iceberg, which calls {@link #initialize} next. */
+  /** Used by Iceberg, which then calls {@link #initialize}. */
   public ObjectStoreFileIO() {
     this.properties = Map.of();
   }
 
-  /** Over a store that the caller closes. */
+  /** Wraps a store that the caller closes. */
   public ObjectStoreFileIO(ObjectStore store) {
     this.properties = Map.of();
     this.store = store;
@@ -120,7 +120,7 @@ public final class ObjectStoreFileIO
         page = store().list(key, page.getLast().key(), PAGE);
       }
     } catch (IOException failure) {
-      throw new RuntimeIOException(failure, "cannot delete what starts with %s", prefix);
+      throw new RuntimeIOException(failure, "cannot delete objects with the prefix %s", prefix);
     }
   }
 

@@ -3,23 +3,23 @@ package dev.weir.storage.iceberg;
 import java.util.stream.Stream;
 
 /**
- * The folder of a table, outside of which it has no files: one that names a file elsewhere would
- * show, or delete, what is another's. Pure.
+ * Checks that files are inside a table's location. A table that referenced a file elsewhere could
+ * disclose or delete another table's data.
  */
 public final class TableFolder {
   private TableFolder() {}
 
   /**
-   * Whether a file is in the folder.
+   * Returns whether a file is inside the folder.
    *
-   * @param folder location of the table, or of all tables of a tenant
+   * @param folder the location of a table, or of all tables of a tenant
    */
   public static boolean holds(String folder, String file) {
     String inside = folder.endsWith("/") ? folder : folder + "/";
     return file.startsWith(inside) && isPlain(file);
   }
 
-  /** Whether no level of a location leads elsewhere. */
+  /** Returns whether the location has no {@code .} or {@code ..} segments. */
   public static boolean isPlain(String file) {
     return !file.contains("/.")
         || Stream.of(file.split("/", -1))

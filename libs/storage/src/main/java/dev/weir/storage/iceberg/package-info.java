@@ -1,4 +1,4 @@
-/** Iceberg's view of an object store. */
+/** Iceberg's FileIO on top of an object store, with location checks and table relocation. */
 @NullMarked
 package dev.weir.storage.iceberg;
 

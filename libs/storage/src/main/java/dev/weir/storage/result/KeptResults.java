@@ -21,12 +21,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Results of queries in the object store, so that every process can read them, until they expire.
- * Each is there in both forms in which it is read: rows as JSON, in parts, and one Arrow stream.
- * Thread-safe.
+ * Stores query results in the object store until they expire, so that any process can read them.
+ * Each result is stored in both formats that clients read: JSON rows in chunks, and one Arrow
+ * stream. Thread-safe.
  */
 public final class KeptResults {
-  /** How long a result is kept. */
+  /** How long a result is retained. */
   public static final Duration KEPT = Duration.ofDays(7);
 
   private static final String FOLDER = "jobs/";
@@ -46,10 +46,10 @@ public final class KeptResults {
   }
 
   /**
-   * Keeps the result of a query that succeeded.
+   * Stores the result of a successful query.
    *
-   * @param job whose result it is; ids of jobs sort by time
-   * @param rows of the result
+   * @param job the job ID; job IDs sort by time
+   * @param rows the number of rows in the result
    */
   public void write(String job, long rows, QueryHandle query) throws IOException {
     for (long offset = 0; offset < rows; offset += PART_ROWS) {
@@ -77,10 +77,10 @@ public final class KeptResults {
   }
 
   /**
-   * As {@link QueryHandle#writeJsonRows}.
+   * See {@link QueryHandle#writeJsonRows}.
    *
-   * @param rows of the whole result
-   * @throws WeirException QUERY_NOT_FOUND when it has expired
+   * @param rows the total number of rows in the result
+   * @throws WeirException QUERY_NOT_FOUND if the result has expired
    */
   public void writeJsonRows(String job, long rows, long offset, int rowsMax, OutputStream out)
       throws IOException {
@@ -114,19 +114,19 @@ public final class KeptResults {
     }
   }
 
-  /** As {@link QueryHandle#writeArrow}; fails as {@link #writeJsonRows}. */
+  /** See {@link QueryHandle#writeArrow}. Throws QUERY_NOT_FOUND if the result has expired. */
   public void writeArrow(String job, OutputStream out) throws IOException {
     try (InputStream in = open(arrow(job))) {
       in.transferTo(out);
     }
   }
 
-  /** Keeps a file that was made of a result; it is gone from where it was. */
+  /** Moves a file exported from a result into the store. */
   public void moveFile(String job, Path file) throws IOException {
     store.moveFile(file(job), file, PutCondition.NONE);
   }
 
-  /** What {@link #moveFile} kept; fails as {@link #writeJsonRows}. */
+  /** Opens the file stored by {@link #moveFile}. Throws QUERY_NOT_FOUND if it has expired. */
   public InputStream openFile(String job) throws IOException {
     return open(file(job));
   }
@@ -138,14 +138,14 @@ public final class KeptResults {
       throw new WeirException(
           ErrorCode.QUERY_NOT_FOUND,
           "the result of the query has expired",
-          "Run it again; results are kept for " + KEPT.toDays() + " days.",
+          "Run the query again; results are kept for " + KEPT.toDays() + " days.",
           e);
     }
   }
 
-  /** Deletes what has expired. */
+  /** Deletes expired results. */
   public void sweep(Instant now) throws IOException {
-    // Ids of jobs begin with their time.
+    // Job IDs start with their creation time.
     String first = FOLDER + "job-" + "%012x".formatted(now.minus(KEPT).toEpochMilli());
     List<String> old;
     do {

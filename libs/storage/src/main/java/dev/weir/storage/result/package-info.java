@@ -1,4 +1,4 @@
-/** Results of queries that outlive the processes that made them. */
+/** Query results that outlive the process that produced them. */
 @NullMarked
 package dev.weir.storage.result;
 

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How long to wait before a request is repeated: a random time up to a bound that doubles, so that
- * clients that failed together do not come back together ("full jitter").
+ * Exponential backoff with full jitter: a random delay up to a bound that doubles with each
+ * attempt, so that clients that failed together do not retry together.
  */
 final class Backoff {
   private static final long FIRST_MILLIS = 50;
@@ -14,7 +14,7 @@ final class Backoff {
 
   private Backoff() {}
 
-  /** The longest wait after {@code attempt} failed tries, the first being 1. */
+  /** Returns the maximum delay after the given one-based attempt has failed. */
   static long boundMillis(int attempt) {
     return Math.min(MAX_MILLIS, FIRST_MILLIS << Math.min(attempt - 1, 10));
   }
@@ -28,7 +28,7 @@ final class Backoff {
       Thread.sleep(delay(attempt));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting to repeat a request");
+      throw new InterruptedIOException("interrupted while waiting to retry a request");
     }
   }
 }

@@ -15,11 +15,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Sends requests and retries transient failures: a fixed number of times, and beyond that for as
- * long as a restart of the server may take. An interrupt ends the wait.
+ * Sends S3 requests and retries transient failures: a fixed number of times or, during an outage,
+ * for as long as a server restart may take. An interrupt ends the wait.
  */
 final class S3Calls {
-  /** The first attempt may only have found a stale connection, however long it took. */
+  /**
+   * Always retry once, because the first attempt may have hit a stale connection, however long it
+   * took.
+   */
   private static final int ATTEMPTS_MIN = 2;
 
   /** Unlimited: {@link #shouldRetry} has the limits, because they depend on the failure. */
@@ -39,8 +42,8 @@ final class S3Calls {
 
   /**
    * @param outageWait how long a request is retried while the server is unavailable
-   * @param onBroken called when a connection broke off, before the request is sent again
-   * @param onExpired called when the credentials have expired, before the request is sent again
+   * @param onBroken called after a connection failure, before the retry
+   * @param onExpired called when the credentials have expired, before the retry
    */
   S3Calls(int attemptsMax, Duration outageWait, Runnable onBroken, Runnable onExpired) {
     this.attemptsMax = attemptsMax;
@@ -49,25 +52,25 @@ final class S3Calls {
     this.onExpired = onExpired;
   }
 
-  /** The same with a single try, for a question whose answer is not needed. */
+  /** Returns a copy that makes a single attempt, for requests whose response is optional. */
   S3Calls once() {
     return new S3Calls(1, Duration.ZERO, onBroken, onExpired);
   }
 
   /**
-   * The same without waiting for an outage to end. Cleanup often follows a request that has just
-   * waited in vain, and must not delay its error.
+   * Returns a copy that does not wait for an outage to end. Cleanup often follows a request that
+   * has already waited in vain, and must not delay its error.
    */
   S3Calls forCleanup() {
     return new S3Calls(attemptsMax, Duration.ZERO, onBroken, onExpired);
   }
 
-  /** One try of a request, to the end of what must be repeated together. */
+  /** One attempt of a request, including all steps that must be retried together. */
   interface Attempt<T> {
     T run() throws IOException, MinioException;
   }
 
-  /** The last failure of a request that was given up. */
+  /** Wraps the last failure of a request that is not retried again. */
   static final class GivenUpException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -76,7 +79,7 @@ final class S3Calls {
     }
   }
 
-  /** The answer, or the failure in the words of the port. */
+  /** Runs a request, translating failures to the exceptions of {@code ObjectStore}. */
   <T> T call(String key, Attempt<T> attempt) throws IOException {
     try {
       return callRaw(attempt);
@@ -85,7 +88,7 @@ final class S3Calls {
     }
   }
 
-  /** The answer, or the SDK's failure. */
+  /** Runs a request. On failure, the exception's cause is the SDK's original error. */
   <T> T callRaw(Attempt<T> attempt) throws GivenUpException, InterruptedIOException {
     try {
       return RETRIES.<T>get(execution -> attemptOrGiveUp(attempt, execution));
@@ -97,7 +100,7 @@ final class S3Calls {
     }
   }
 
-  /** The result of the SDK's future. */
+  /** Waits for an SDK future and unwraps its failure. */
   static <T> T await(CompletableFuture<T> future) throws IOException, MinioException {
     try {
       return future.get();

@@ -12,17 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where the keys of a bucket are found. What is read is never logged. */
+/** Loads the credentials for a bucket. They are never logged. */
 final class S3Credentials {
-  /** How long the files of a mounted secret are taken to be unchanged. */
+  /** How long credentials read from a mounted secret are cached. */
   static final long FILES_FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private S3Credentials() {}
 
   /**
-   * The source that a credentials reference names.
+   * Returns the provider for a credentials reference.
    *
-   * @throws WeirException {@code INVALID_CONFIGURATION} when it has no keys
+   * @throws WeirException {@code INVALID_CONFIGURATION} if the credentials are missing
    */
   static Provider open(String reference, Map<String, String> environment) {
     String name = reference.substring(reference.indexOf(':') + 1);
@@ -34,7 +34,7 @@ final class S3Credentials {
     return files;
   }
 
-  /** Has keys that have expired looked up again where they may have been replaced. */
+  /** Discards cached credentials after they expired, if their source can be updated. */
   static void renew(Provider credentials) {
     if (credentials instanceof MountedSecret files) {
       files.forget();
@@ -54,7 +54,7 @@ final class S3Credentials {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "the S3 credential " + name + " is missing",
-          "Set it, or name another source in credentials-ref.");
+          "Set the credential, or specify another source in credentials-ref.");
     }
     return value;
   }
@@ -67,11 +67,14 @@ final class S3Credentials {
 
     @Override
     public String toString() {
-      return "credentials of the environment";
+      return "credentials from the environment";
     }
   }
 
-  /** A folder with a file for each key, as Kubernetes mounts a secret; replaced in place. */
+  /**
+   * A directory with one file per value, as Kubernetes mounts a Secret. The files are updated in
+   * place.
+   */
   static final class MountedSecret implements Provider {
     private final Path folder;
     private final LongSupplier nanoTime;
