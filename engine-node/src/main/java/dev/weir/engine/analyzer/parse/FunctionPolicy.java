@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which functions a statement may call. It is a list of what is allowed, so that a new version of
- * the engine opens nothing by itself; a test holds it against the functions that the engine has.
+ * The functions that a statement may call. It is an allow-list, so that upgrading DuckDB never
+ * exposes a new function by accident; a test checks it against DuckDB's function catalog.
  * Immutable.
  */
 public final class FunctionPolicy {
@@ -28,37 +28,40 @@ public final class FunctionPolicy {
     this.sections = sections;
   }
 
-  /** The policy of this version. */
+  /** Returns the policy bundled with this release. */
   public static FunctionPolicy standard() {
     return DEFAULT;
   }
 
-  /** Scalar functions, aggregates, windows and macros. */
+  /** Returns whether a scalar, aggregate or window function or a macro is allowed. */
   public boolean allowsExpression(String name) {
     return allows("expressions", name);
   }
 
-  /** Functions in FROM. */
+  /** Returns whether a table function is allowed in FROM. */
   public boolean allowsTable(String name) {
     return allows("tables", name);
   }
 
-  /** Functions whose answer changes by itself, so that a result must not be cached. */
+  /**
+   * Returns whether a function is non-deterministic, so that results that use it must not be
+   * cached.
+   */
   public boolean isVolatile(String name) {
     return allows("volatile", name);
   }
 
-  /** Functions that Weir knows and refuses. */
+  /** Returns whether a function is known and deliberately denied. */
   public boolean refuses(String name) {
     return allows("refused", name);
   }
 
-  /** Names that a person may have meant. */
+  /** Returns the allowed expression functions, for "did you mean" hints. */
   public Collection<String> expressions() {
     return sections.getOrDefault("expressions", Set.of());
   }
 
-  /** Names in FROM that a person may have meant. */
+  /** Returns the allowed table functions, for "did you mean" hints. */
   public Collection<String> tables() {
     return sections.getOrDefault("tables", Set.of());
   }

@@ -3,16 +3,19 @@ package dev.weir.engine.analyzer.parse;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Patterns for names: {@code %} is any text, {@code _} any character, {@code \} escapes. */
+/**
+ * Compiles LIKE patterns for names: {@code %} matches any string, {@code _} any character, and
+ * {@code \} escapes.
+ */
 public final class LikePattern {
   private LikePattern() {}
 
-  /** As the metadata calls of clients compare: upper case differs from lower case. */
+  /** Compiles a case-sensitive pattern, as used by Flight SQL metadata calls. */
   public static Predicate<String> of(String pattern) {
     return compile(pattern, Pattern.DOTALL);
   }
 
-  /** As SQL compares names: without regard to case. */
+  /** Compiles a case-insensitive pattern, matching how SQL compares names. */
   public static Predicate<String> ofName(String pattern) {
     return compile(pattern, Pattern.DOTALL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
   }

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A query that was parsed and may be run. Immutable; the trees must not be changed.
+ * A query that has been parsed and passed the allow-list checks. Immutable; callers must not modify
+ * the syntax trees.
  *
- * @param sql as it was sent
- * @param mode what is wanted of it
- * @param text what the engine reads, before names are pinned
- * @param source the same, for its places
- * @param root syntax tree of the query
- * @param tables every table that it names, in no order, by the tree's node; common table
- *     expressions are not among them
- * @param repeatable whether the same data always gives the same answer
- * @param usesNumbers whether it calls {@code numbers} or {@code numbers_mt}
- * @param fingerprint equal for statements that differ in blanks, comments and the case of keywords
- *     only
- * @param treeBytes size of the tree, for caches
+ * @param sql the original text
+ * @param mode whether to run or explain the query
+ * @param text the text for DuckDB, before table names are rewritten
+ * @param source the same text, for converting DuckDB's byte offsets
+ * @param root the query's syntax tree
+ * @param tables every table reference by its syntax tree node, unordered and excluding common table
+ *     expressions
+ * @param repeatable whether the same data always yields the same result
+ * @param usesNumbers whether the query calls {@code numbers} or {@code numbers_mt}
+ * @param fingerprint equal for statements that differ only in whitespace, comments and keyword case
+ * @param treeBytes size of the syntax tree, for cache weights
  */
 public record ParsedStatement(
     String sql,
@@ -33,17 +33,17 @@ public record ParsedStatement(
     String fingerprint,
     int treeBytes) {
 
-  /** Whether a PIVOT has no list of values. */
+  /** Returns whether any PIVOT lacks a value list. */
   public boolean hasUnknownPivots() {
     return text.text().contains(PivotLists.UNKNOWN);
   }
 
-  /** The references without their nodes. */
+  /** Returns the table references without their syntax tree nodes. */
   public List<TableReference> references() {
     return List.copyOf(tables.values());
   }
 
-  /** The place, in what the user wrote, of {@code length} chars from {@code start}. */
+  /** Maps a range of the edited text to its position in the text that the user wrote. */
   public SourcePosition position(int start, int length) {
     int from = text.toOriginal(start);
     return new SourceText(sql).position(from, Math.max(from, text.toOriginal(start + length)));

@@ -7,14 +7,18 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Finds columns of {@code PIVOT … ON} without a list of values. The engine's parser makes several
- * statements of them and shows no syntax tree, so a list stands there until the values are known.
+ * Adds a placeholder value list to each {@code PIVOT … ON} column that lacks one. DuckDB's parser
+ * would otherwise expand the PIVOT into several statements and return no syntax tree. The
+ * placeholder is replaced once the values are known.
  */
 public final class PivotLists {
-  /** Stands for the values of one column. No text of a statement has this character by chance. */
+  /**
+   * The placeholder for one column's values. It uses a control character that does not occur in
+   * statements by accident.
+   */
   public static final String UNKNOWN = " IN ('\u0002')";
 
-  /** What begins a query, and so may stand in front of PIVOT. */
+  /** Keywords after which PIVOT begins a query. */
   private static final Set<String> BEFORE = Set.of("ALL", "EXCEPT", "INTERSECT", "NAME", "UNION");
 
   private static final Set<String> BEHIND =
@@ -40,7 +44,10 @@ public final class PivotLists {
         || BEFORE.contains(word(sql, before));
   }
 
-  /** Reads {@code source ON column, column USING …}, of which the source may be a join with ON. */
+  /**
+   * Adds the placeholders for {@code source ON column, column USING …}, where the source may itself
+   * be a join with ON.
+   */
   private static void addTo(String sql, List<Token> tokens, int from, List<EditedText.Edit> edits) {
     int on = -1;
     int depth = 0;

@@ -10,14 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Words of the SQL engine that are no names of columns without quotes. A test holds the list
- * against the engine's.
+ * DuckDB's reserved words, which must be quoted when used as column names. A test checks the list
+ * against DuckDB's.
  */
 final class ReservedWords {
-  /** Names in one statement that are looked for. */
+  /** Maximum number of reserved words to report for one statement. */
   private static final int NAMES_MAX = 5;
 
-  /** Chars of a statement that is read again and again for the sake of advice. */
+  /** Longer statements get no hint, because computing it parses the statement repeatedly. */
   private static final int LENGTH_MAX = 100_000;
 
   private static final Set<String> WORDS =
@@ -39,17 +39,17 @@ final class ReservedWords {
     return WORDS.contains(word.toUpperCase(Locale.ROOT));
   }
 
-  /** Where the engine stops to understand a text; -1: nowhere. */
+  /** Returns the index of the first syntax error in a statement, or -1 if there is none. */
   @FunctionalInterface
   interface Errors {
     int first(String sql);
   }
 
   /**
-   * Advice for a syntax error that goes away, or comes later, when words are quoted that stand
-   * where it is; null when none does.
+   * Returns a hint if quoting reserved words near a syntax error removes the error or moves it
+   * later; otherwise null.
    *
-   * @param error where it is
+   * @param error index of the syntax error
    */
   static @Nullable String hint(String sql, int error, Errors errors) {
     if (sql.length() > LENGTH_MAX) {
@@ -80,14 +80,14 @@ final class ReservedWords {
     }
     return names.isEmpty()
         ? null
-        : "Names that are words of SQL are written in double quotes: \""
+        : "Enclose names that are reserved words in double quotes: \""
             + String.join("\", \"", names)
             + "\".";
   }
 
   /**
-   * The reserved words at a place and in front of it. The last word of a statement is none: there
-   * it only ends too early.
+   * Returns the reserved words at and just before a position. Excludes the statement's last token,
+   * where an error only means that the statement is incomplete.
    */
   private static List<Token> around(String sql, int place) {
     List<Token> tokens = SqlLexer.tokenize(sql);
@@ -105,7 +105,7 @@ final class ReservedWords {
     return words;
   }
 
-  /** Puts a name into quotes. */
+  /** Adds the edits that enclose a name in double quotes. */
   static void quote(Token name, List<EditedText.Edit> edits) {
     edits.add(new EditedText.Edit(name.start(), name.start(), "\""));
     edits.add(new EditedText.Edit(name.end(), name.end(), "\""));

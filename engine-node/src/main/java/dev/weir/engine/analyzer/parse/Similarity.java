@@ -4,9 +4,12 @@ import java.util.Locale;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a person may have meant: the smallest edit distance (Levenshtein 1966). */
+/** Finds the closest name for "did you mean" hints, by edit distance (Levenshtein 1966). */
 public final class Similarity {
-  /** Of a shorter name another letter makes another name, and no slip. */
+  /**
+   * Shorter names must match exactly, because a one-character difference is more likely another
+   * name than a typo.
+   */
   private static final int LENGTH_MIN = 3;
 
   private static final int FAR = 1_000;
@@ -14,8 +17,8 @@ public final class Similarity {
   private Similarity() {}
 
   /**
-   * The nearest of {@code known}, or null when none is near. Ties go to the first in order. Names
-   * with as many dots are compared part by part.
+   * Returns the closest of {@code known}, or null if none is close. Ties are broken alphabetically.
+   * Only names with the same number of dot-separated parts are compared, part by part.
    */
   public static @Nullable String nearest(String name, Iterable<String> known) {
     String best = null;

@@ -4,7 +4,7 @@ import dev.weir.contracts.error.SourcePosition;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A statement whose places the SQL engine counts in bytes of UTF-8 and people in lines and columns.
+ * Statement text that converts DuckDB's UTF-8 byte offsets to character indexes, lines and columns.
  * Immutable.
  */
 public final class SourceText {
@@ -20,7 +20,10 @@ public final class SourceText {
     return text;
   }
 
-  /** Index of the char that starts at or after that byte, at most the length. */
+  /**
+   * Returns the index of the character that starts at or after a byte offset, at most the text's
+   * length.
+   */
   public int charAt(int byteOffset) {
     if (ascii) {
       return Math.clamp(byteOffset, 0, text.length());
@@ -35,12 +38,12 @@ public final class SourceText {
     return index;
   }
 
-  /** Bytes of the text in UTF-8. */
+  /** Returns the length of the text in UTF-8 bytes. */
   public int byteLength() {
     return ascii ? text.length() : text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** The place of the chars from {@code start} to {@code end}, which may be equal. */
+  /** Returns the position of the range from {@code start} to {@code end}, which may be empty. */
   public SourcePosition position(int start, int end) {
     int from = Math.clamp(start, 0, text.length());
     int line = 1;

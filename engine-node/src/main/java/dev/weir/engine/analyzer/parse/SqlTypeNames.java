@@ -7,15 +7,14 @@ import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
-/** Iceberg's types by the names that they have in SQL. Stateless. */
+/** Maps Iceberg types to their SQL names. Stateless. */
 public final class SqlTypeNames {
   private SqlTypeNames() {}
 
   /**
-   * The SQL type of values of {@code type}.
+   * Returns the SQL type name of an Iceberg type.
    *
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for types that the engine cannot read from
-   *     Parquet
+   * @throws WeirException STATEMENT_NOT_SUPPORTED for a type that DuckDB cannot read from Parquet
    */
   public static String of(Type type) {
     return switch (type.typeId()) {
@@ -30,7 +29,7 @@ public final class SqlTypeNames {
           ((Types.TimestampType) type).shouldAdjustToUTC()
               ? "TIMESTAMP WITH TIME ZONE"
               : "TIMESTAMP";
-      // Cut to microseconds, which is what everything behind the SQL engine has.
+      // Truncated to microseconds, the precision used everywhere downstream of DuckDB.
       case TIMESTAMP_NANO ->
           ((Types.TimestampNanoType) type).shouldAdjustToUTC()
               ? "TIMESTAMP WITH TIME ZONE"
@@ -55,7 +54,7 @@ public final class SqlTypeNames {
           throw new WeirException(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
               "columns of type " + type + " cannot be read",
-              "Leave the table out, or change the column's type.");
+              "Remove the table from the query, or change the column's type.");
     };
   }
 }

@@ -15,11 +15,13 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Reads a query with the SQL engine's own parser and refuses everything but one query that stays
- * inside the catalog. Thread-safe.
+ * Parses a query with DuckDB's own parser, and accepts only a single query that reads nothing
+ * outside the catalog. Thread-safe.
  */
 public final class StatementParser {
-  /** Nested levels of a tree's JSON; the engine itself allows 1,000 nested expressions. */
+  /**
+   * Maximum nesting depth of a syntax tree's JSON. DuckDB itself allows 1,000 nested expressions.
+   */
   private static final int DEPTH_MAX = 10_000;
 
   private static final Pattern LOCATIONS =
@@ -44,8 +46,10 @@ public final class StatementParser {
   }
 
   /**
-   * @throws WeirException SYNTAX_ERROR, STATEMENT_NOT_SUPPORTED, FUNCTION_NOT_ALLOWED, each with
-   *     its place
+   * Parses and checks a query.
+   *
+   * @throws WeirException SYNTAX_ERROR, STATEMENT_NOT_SUPPORTED or FUNCTION_NOT_ALLOWED, each with
+   *     its position
    */
   public ParsedStatement parse(String sql) {
     Dialect dialect = Dialect.read(sql);
@@ -67,7 +71,9 @@ public final class StatementParser {
     if (statements.size() != 1) {
       throw new WeirException(
           statements.isEmpty() ? ErrorCode.SYNTAX_ERROR : ErrorCode.STATEMENT_NOT_SUPPORTED,
-          statements.isEmpty() ? "there is no statement" : "more than one statement",
+          statements.isEmpty()
+              ? "the statement is empty"
+              : "the request contains more than one statement",
           "Send one statement at a time.");
     }
     JsonNode root = statements.get(0).path("node");
@@ -93,7 +99,7 @@ public final class StatementParser {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the statement is nested too deeply",
-          "Split it with WITH or views.",
+          "Split the statement into common table expressions or views.",
           e);
     }
   }
@@ -105,7 +111,7 @@ public final class StatementParser {
       return new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "this statement is not supported: " + message,
-          "Queries are SELECT, VALUES, FROM, WITH, PIVOT and UNPIVOT.");
+          "Start a query with SELECT, VALUES, FROM, WITH, PIVOT or UNPIVOT.");
     }
     SourcePosition position = null;
     String hint = null;
@@ -126,7 +132,7 @@ public final class StatementParser {
         : -1;
   }
 
-  /** The second number of {@code [start,length]}. */
+  /** Returns the length from the error's {@code [start,length]} location. */
   private static int lengthOf(JsonNode answer) {
     String location = answer.path("location").asText();
     int comma = location.indexOf(',');
@@ -140,7 +146,7 @@ public final class StatementParser {
       byte[] normal = LOCATIONS.matcher(json).replaceAll("").getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(normal));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 }

@@ -16,9 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks a syntax tree once: collects the tables that it names, and refuses what sessions may not
- * say. What is not known to be harmless is refused, so that a new kind of node in a new version of
- * the engine is an error and not a hole. Without recursion, because trees are deep.
+ * Walks a syntax tree once to collect its table references and reject disallowed constructs.
+ * Anything not known to be safe is rejected, so a node type added by a DuckDB upgrade causes an
+ * error rather than a security hole. Iterative, because syntax trees can be very deep.
  */
 final class StatementScan {
   private static final Set<String> TABLE_NODES =
@@ -96,19 +96,21 @@ final class StatementScan {
   }
 
   /**
-   * A common table expression is seen by those behind it and by the query; a recursive one by
-   * itself.
+   * Scans a query node. A common table expression is visible to later ones and to the query body,
+   * and to itself only if it is recursive.
    */
   private void scanQuery(JsonNode node, String type, Set<String> outer) {
     if (!QUERY_NODES.contains(type)) {
-      throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "this kind of query", node, null);
+      throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "this query form", node, null);
     }
     Set<String> seen = outer;
     for (JsonNode entry : node.get("cte_map").path("map")) {
       String name = SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT);
       if (name.contains("/") || name.contains("\\")) {
-        // The engine takes a table name that looks like a path for a file, where it is not a name.
-        throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "a name with a slash in WITH", node, null);
+        // Wherever the name is out of scope, DuckDB would treat a path-like table name as a file to
+        // read.
+        throw refusal(
+            ErrorCode.STATEMENT_NOT_SUPPORTED, "a WITH name that contains a slash", node, null);
       }
       Set<String> withName = new HashSet<>(seen);
       withName.add(name);
@@ -125,7 +127,7 @@ final class StatementScan {
 
   private void scanTable(JsonNode node, String type, Set<String> commonTables) {
     if (!TABLE_NODES.contains(type)) {
-      throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "this in FROM", node, null);
+      throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "this kind of FROM item", node, null);
     }
     if (node.hasNonNull("sample")) {
       repeatable = false;
@@ -145,7 +147,8 @@ final class StatementScan {
           throw unknownFunction(name, node, policy.tables());
         }
         usesNumbers |= name.equals("numbers") || name.equals("numbers_mt");
-        // Its arguments are expressions; the function itself is judged here.
+        // The table function was checked above; only its arguments remain to be checked as
+        // expressions.
         judged = "function";
         pushChildren(function, commonTables, "");
       }
@@ -186,7 +189,7 @@ final class StatementScan {
     }
   }
 
-  /** {@code current_date} and its like are columns until the engine finds that there are none. */
+  /** Detects {@code current_date} and similar functions, which parse as column references. */
   private void scanColumn(JsonNode node) {
     List<String> names = SyntaxTree.texts(node, "column_names");
     if (names.size() == 1 && policy.isVolatile(names.getFirst())) {
@@ -216,19 +219,20 @@ final class StatementScan {
           ErrorCode.FUNCTION_NOT_ALLOWED,
           "function " + name,
           node,
-          "Queries reach tables of the catalog only: no files, network, settings or engine tables.");
+          "Queries can only read catalog tables. They cannot access files, the network,"
+              + " settings or SQL engine system tables.");
     }
     String similar = Similarity.nearest(name, known);
     return new WeirException(
         ErrorCode.FUNCTION_NOT_ALLOWED,
-        "there is no function " + name,
+        "function " + name + " does not exist",
         similar == null ? null : "Did you mean " + similar + "?",
         position(node),
         null);
   }
 
   private WeirException refusal(ErrorCode code, String what, JsonNode node, @Nullable String hint) {
-    return new WeirException(code, what + " is not open to queries", hint, position(node), null);
+    return new WeirException(code, what + " is not allowed in queries", hint, position(node), null);
   }
 
   private @Nullable SourcePosition position(JsonNode node) {

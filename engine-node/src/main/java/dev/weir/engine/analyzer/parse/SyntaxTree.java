@@ -4,17 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads fields of the engine's syntax trees. */
+/** Reads fields of DuckDB's JSON syntax trees. */
 public final class SyntaxTree {
   private SyntaxTree() {}
 
-  /** The text of a field, or empty. */
+  /** Returns a field's string value, or an empty string if the field is absent or null. */
   public static String text(JsonNode node, String field) {
     JsonNode value = node.get(field);
     return value == null || value.isNull() ? "" : value.asText();
   }
 
-  /** The elements of a field that is an array of text. */
+  /** Returns the elements of a string array field; empty if the field is absent. */
   public static List<String> texts(JsonNode node, String field) {
     List<String> texts = new ArrayList<>();
     JsonNode array = node.get(field);
@@ -24,13 +24,13 @@ public final class SyntaxTree {
     return texts;
   }
 
-  /** The byte where a node starts, or -1 when the engine does not say. */
+  /** Returns a node's start offset in bytes, or -1 if DuckDB reports none. */
   public static int location(JsonNode node) {
     JsonNode location = node.get("query_location");
     return location == null || !location.canConvertToInt() ? -1 : location.intValue();
   }
 
-  /** The bytes that a node takes, or 0. */
+  /** Returns a node's length in bytes, or 0 if DuckDB reports none. */
   public static int locationLength(JsonNode node) {
     JsonNode length = node.get("query_location_length");
     return length == null || !length.canConvertToInt() ? 0 : length.intValue();

@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table as a query names it, once for each time it does.
+ * One reference to a table in a query.
  *
- * @param path names from the outermost: {@code [table]}, {@code [namespace, table]}, {@code [weir,
- *     namespace, table]}
- * @param alias empty when there is none
- * @param atUnit {@code VERSION} or {@code TIMESTAMP}; null when it is read as it is now
- * @param atExpression syntax tree of the version or time; null as {@code atUnit}
- * @param start index of its first char in the engine's text, or -1 when the engine does not say
- * @param length chars that it takes, alias and AT included
+ * @param path the name's parts, outermost first: {@code [table]}, {@code [namespace, table]} or
+ *     {@code [weir, namespace, table]}
+ * @param alias empty if there is none
+ * @param atUnit {@code VERSION} or {@code TIMESTAMP}; null if there is no AT clause
+ * @param atExpression syntax tree of the version or time; null if there is no AT clause
+ * @param start index of the first character in the text passed to DuckDB, or -1 if DuckDB reports
+ *     none
+ * @param length length in characters, including the alias and the AT clause
  */
 public record TableReference(
     List<String> path,

@@ -1,4 +1,4 @@
-/** The text of statements: tokens, the engine's syntax tree, what may be said, error positions. */
+/** Parsing of queries: tokens, DuckDB's syntax tree, allow-list checks and error positions. */
 @NullMarked
 package dev.weir.engine.analyzer.parse;
 

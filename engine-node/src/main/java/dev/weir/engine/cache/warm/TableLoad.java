@@ -19,9 +19,9 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.expressions.Expressions;
 
-/** Brings the current data files of a table to this machine. Thread-safe. */
+/** Prefetches a table's current data files into this node's disk cache. Thread-safe. */
 public final class TableLoad {
-  /** So many at once, that small ones do not wait for one another. */
+  /** Files are fetched in batches of this size, so that small files download concurrently. */
   private static final int FILES_AT_ONCE = 32;
 
   private static final Duration FILES_WITHIN = Duration.ofMinutes(10);
@@ -32,8 +32,11 @@ public final class TableLoad {
   private final Counter tables;
 
   /**
-   * @param metadata that queries use, and so {@code planner}: they find there what was read here
-   * @param registry of the node's metrics
+   * Creates the prefetcher.
+   *
+   * @param metadata the cache that queries use, so that they benefit from the metadata read here
+   * @param planner likewise, the planner that queries use
+   * @param registry registry for the node's metrics
    */
   public TableLoad(
       MetadataCache metadata, FilePlanner planner, FilePlaces places, CollectorRegistry registry) {
@@ -43,16 +46,17 @@ public final class TableLoad {
     this.tables =
         Counter.build(
                 "weir_warm_tables",
-                "Tables that were brought to the node before a query read them, each change anew.")
+                "Number of tables prefetched to the node before a query read them; a "
+                    + "table counts again after each change.")
             .register(registry);
   }
 
   /**
-   * Brings a table as long as there is room for it; nothing that is here goes for it.
+   * Prefetches a table into free cache space, without evicting other files.
    *
-   * @param all its data, too, and not its footers alone
-   * @return false when there was no room for some of it
-   * @throws dev.weir.contracts.error.WeirException when it cannot be read or fetched
+   * @param all true to fetch the data as well as the footers
+   * @return false if part of the table did not fit
+   * @throws dev.weir.contracts.error.WeirException if the table cannot be read or fetched
    */
   boolean run(Relation relation, boolean all) {
     TableMetadata table = metadata.table(relation.getMetadataLocation());

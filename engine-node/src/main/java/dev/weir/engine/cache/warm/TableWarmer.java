@@ -21,15 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks again and again which tables there are and whether they have changed, and brings those to a
- * node's disk whose queries come to it. Closing it stops that.
+ * Polls the catalog for new and changed tables, and prefetches those whose queries are routed to
+ * this node. Runs until closed.
  */
 public final class TableWarmer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TableWarmer.class);
   private static final long EVERY_MILLIS = 3_000;
   private static final long META_MILLIS = 5_000;
 
-  /** The one that there is. */
+  /** The only tenant. */
   private static final String TENANT = "default";
 
   private final MetaServiceBlockingStub meta;
@@ -37,7 +37,10 @@ public final class TableWarmer implements AutoCloseable {
   private final CacheStrategy strategy;
   private final Supplier<Predicate<String>> own;
 
-  /** Where the metadata was of what has been brought, by table. For the timer's thread. */
+  /**
+   * The metadata location of each prefetched table, by table UUID. Accessed only by the timer
+   * thread.
+   */
   private Map<String, String> brought = new HashMap<>();
 
   private final ScheduledExecutorService timer =
@@ -56,10 +59,11 @@ public final class TableWarmer implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts polling.
    *
-   * @param strategy not LOAD_ON_DEMAND
-   * @param own tells, as things are now, whether queries of a table come to this node, by its uuid
+   * @param strategy must not be LOAD_ON_DEMAND
+   * @param own supplies a predicate on table UUIDs that tests whether a table's queries are
+   *     currently routed to this node
    */
   public static TableWarmer start(
       MetaServiceBlockingStub meta,
@@ -97,14 +101,16 @@ public final class TableWarmer implements AutoCloseable {
     try {
       boolean whole = load.run(table, strategy == CacheStrategy.LOAD_ALL);
       LOG.info(
-          "warm.table uuid=" + table.getUuid() + (whole ? "" : " cut short: the cache is full"));
+          "warm.table uuid=" + table.getUuid() + (whole ? "" : " incomplete: the cache is full"));
     } catch (WeirException e) {
-      // Queries meet the same failure, and say what it is about.
+      // Queries will hit the same failure and report it with more context.
       LOG.warn("warm.table uuid=" + table.getUuid(), e);
     }
   }
 
-  /** As an administrator sees them: what a table is read for is checked with each query. */
+  /**
+   * Lists the tables as an administrator. This is safe because each query is authorized separately.
+   */
   private List<Relation> tables() {
     MetaServiceBlockingStub soon = meta.withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS);
     return soon

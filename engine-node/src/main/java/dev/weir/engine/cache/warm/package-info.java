@@ -1,4 +1,4 @@
-/** Brings tables to a node before anybody asks for them. */
+/** Cache warming: prefetching tables to a node before they are queried. */
 @NullMarked
 package dev.weir.engine.cache.warm;
 
