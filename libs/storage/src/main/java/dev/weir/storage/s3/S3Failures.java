@@ -13,7 +13,7 @@ import java.util.Set;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** What an answer of an S3 server means. Pure. */
+/** Classifies and translates S3 error responses. */
 final class S3Failures {
   private static final Set<String> FULL =
       Set.of(
@@ -22,7 +22,7 @@ final class S3Failures {
           "QuotaExceeded",
           "XMinioAdminBucketQuotaExceeded");
 
-  /** Passing, though some come with status 200 or 400. */
+  /** Error codes that are transient, although some arrive with status 200 or 400. */
   private static final Set<String> PASSING =
       Set.of(
           "SlowDown",
@@ -37,16 +37,16 @@ final class S3Failures {
   private S3Failures() {}
 
   /**
-   * A failure in the words of the port.
+   * Translates an SDK failure to the exceptions of {@code ObjectStore}.
    *
-   * @param key what the request was about
+   * @param key the key of the failed request
    */
   static IOException translate(String key, Throwable failure) {
     if (failure instanceof ErrorResponseException answer) {
       return ofAnswer(key, answer);
     }
     if (failure instanceof IOException io) {
-      return new StoreUnreachableException("the S3 server does not answer: " + io.getMessage(), io);
+      return new StoreUnreachableException("the S3 server did not respond: " + io.getMessage(), io);
     }
     if (isPassing(failure)) {
       return new StoreUnreachableException(
@@ -55,7 +55,7 @@ final class S3Failures {
     return new IOException("request for " + key + " failed: " + failure.getMessage(), failure);
   }
 
-  /** Whether the same request may succeed a little later. */
+  /** Returns whether the failure is transient, so that a retry may succeed. */
   static boolean isPassing(Throwable failure) {
     if (failure instanceof ErrorResponseException answer) {
       int status = statusOf(answer);
@@ -70,7 +70,7 @@ final class S3Failures {
         || (failure instanceof ServerException server && server.statusCode() >= 500);
   }
 
-  /** Whether the server is unreachable or overloaded, so that only waiting helps. */
+  /** Returns whether the server is unreachable or overloaded, so that only waiting helps. */
   static boolean isOutage(Throwable failure) {
     boolean full = failure instanceof ErrorResponseException response && isFull(response);
     boolean untrusted =
@@ -83,19 +83,19 @@ final class S3Failures {
     return FULL.contains(codeOf(response)) || statusOf(response) == 507;
   }
 
-  /** Whether the credentials were good once; there may be new ones. */
+  /** Returns whether the credentials have expired, in which case new ones may be available. */
   static boolean isExpired(Throwable failure) {
     return failure instanceof ErrorResponseException answer && EXPIRED.contains(codeOf(answer));
   }
 
-  /** Whether the server refused because a condition does not hold. */
+  /** Returns whether the server rejected the request because a precondition failed. */
   static boolean isPreconditionFailed(@Nullable Throwable failure) {
     return failure instanceof ErrorResponseException answer
         && (statusOf(answer) == 412 || hasCode(answer, "PreconditionFailed"));
   }
 
   /**
-   * Whether an object, or an upload, is not there; a bucket that is not there is something else.
+   * Returns whether the object or multipart upload does not exist. A missing bucket does not count.
    */
   static boolean isMissing(@Nullable Throwable failure) {
     return failure instanceof ErrorResponseException answer
@@ -103,7 +103,7 @@ final class S3Failures {
         && !hasCode(answer, "NoSuchBucket");
   }
 
-  /** Whether a read starts at or behind the end of the object. */
+  /** Returns whether a read started at or past the end of the object. */
   static boolean isBehindEnd(@Nullable Throwable failure) {
     return failure instanceof ErrorResponseException answer
         && (statusOf(answer) == 416 || hasCode(answer, "InvalidRange"));
@@ -127,7 +127,7 @@ final class S3Failures {
       denied.initCause(answer);
       return denied;
     }
-    String answered = "the S3 server answered " + status + " for " + key + ": " + said;
+    String answered = "the S3 server returned " + status + " for " + key + ": " + said;
     return isPassing(answer)
         ? new StoreUnreachableException(answered, answer)
         : new IOException(answered, answer);

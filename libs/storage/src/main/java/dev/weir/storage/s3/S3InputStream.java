@@ -7,8 +7,8 @@ import java.io.InterruptedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object's bytes from a position on. A connection that breaks is made anew from where it broke,
- * for the same version of the object, a bounded number of times. Not thread-safe.
+ * Streams an object from an offset. If the connection fails, reading resumes at the same position
+ * and object version, a bounded number of times. Not thread-safe.
  */
 final class S3InputStream extends InputStream {
   private static final int RESUMES_MAX = 5;

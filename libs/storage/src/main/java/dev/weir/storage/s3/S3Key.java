@@ -1,13 +1,13 @@
 package dev.weir.storage.s3;
 
 /**
- * A key and its name in the bucket.
+ * An object key and its name in the bucket.
  *
- * @param key as the port names it
- * @param full with the store's prefix before it
+ * @param key the key as used by {@code ObjectStore}
+ * @param full the key with the store's prefix
  */
 record S3Key(String key, String full) {
-  /** An etag without the quotes that some answers put around it. */
+  /** Removes the quotes that some responses put around an ETag. */
   static String plainEtag(String etag) {
     return etag.replace("\"", "");
   }

@@ -1,10 +1,10 @@
 package dev.weir.storage.s3;
 
 /**
- * An upload in parts that was started.
+ * A multipart upload in progress.
  *
- * @param key the object in the making
- * @param uploadId the server's name for it
- * @param putId what the object will carry
+ * @param key the object being written
+ * @param uploadId the server's ID for the upload
+ * @param putId the ID stored in the object's metadata to recognize this write
  */
 record S3Multipart(S3Key key, String uploadId, String putId) {}

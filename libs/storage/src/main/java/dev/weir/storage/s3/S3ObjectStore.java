@@ -35,15 +35,15 @@ import okhttp3.OkHttpClient;
 import okhttp3.Response;
 
 /**
- * An object store in a bucket. Conditions are the server's own ({@code If-None-Match: *}, {@code
- * If-Match}), which S3, MinIO and most others keep; on a server that ignores them two committers
- * would both win. Uploads that a process left unfinished are for the bucket's lifecycle rule
- * ("abort incomplete multipart uploads"). Thread-safe.
+ * An object store in an S3 bucket. Conditional puts rely on the server's {@code If-None-Match: *}
+ * and {@code If-Match} support, which S3, MinIO and most others have; on a server that ignores
+ * them, two concurrent commits could both succeed. Cleaning up unfinished multipart uploads is left
+ * to the bucket's lifecycle rule ("abort incomplete multipart uploads"). Thread-safe.
  */
 public final class S3ObjectStore implements ObjectStore {
   private static final int CONNECTIONS_MAX = 64;
 
-  /** Shorter than servers keep them: MinIO 30 s. */
+  /** Shorter than the idle timeout of servers (30 s for MinIO). */
   private static final int IDLE_SECONDS_MAX = 20;
 
   private static final int DELETE_BATCH = 1000;
@@ -63,8 +63,8 @@ public final class S3ObjectStore implements ObjectStore {
       Provider credentials) {
     this.config = config;
     this.client = client;
-    // A server that has closed one idle connection has most likely closed the others, too: without
-    // this each try would find another one of them.
+    // After a connection failure, evict all idle connections: the server has probably closed them
+    // too, and each retry would otherwise pick another dead one.
     this.calls =
         new S3Calls(
             config.attemptsMax(),
@@ -77,12 +77,15 @@ public final class S3ObjectStore implements ObjectStore {
     this.keyPrefix = config.prefix().isEmpty() ? "" : config.prefix() + "/";
   }
 
-  /** The store in a bucket; sends nothing yet. */
+  /** Creates the store without sending any request. */
   public static S3ObjectStore open(StorageConfig.S3 config) {
     return open(config, System.getenv());
   }
 
-  /** As {@link #open(StorageConfig.S3)}, with the variables that {@code env:} credentials name. */
+  /**
+   * Like {@link #open(StorageConfig.S3)}, with the environment from which {@code env:} credentials
+   * are read.
+   */
   public static S3ObjectStore open(StorageConfig.S3 config, Map<String, String> environment) {
     ConnectionPool connections =
         new ConnectionPool(CONNECTIONS_MAX, IDLE_SECONDS_MAX, TimeUnit.SECONDS);
@@ -234,15 +237,16 @@ public final class S3ObjectStore implements ObjectStore {
         .connectTimeout(config.connectTimeoutMillis(), TimeUnit.MILLISECONDS)
         .readTimeout(config.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
         .writeTimeout(config.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
-        // A put that is silently sent twice would fail its own condition: S3Calls repeats instead.
+        // A put that is silently resent would fail its own precondition, so S3Calls does the
+        // retrying.
         .retryOnConnectionFailure(false)
         .addInterceptor(S3ObjectStore::requireAnswerOfServer)
         .build();
   }
 
   /**
-   * A proxy in front of the server says in HTML that it does not reach it. The client would take
-   * that for a broken protocol; it is as good as no answer.
+   * Treats a proxy's non-XML error page as a connection failure. The SDK would otherwise report it
+   * as a protocol error, which is not retried.
    */
   private static Response requireAnswerOfServer(Interceptor.Chain chain) throws IOException {
     Response answer = chain.proceed(chain.request());
@@ -250,7 +254,7 @@ public final class S3ObjectStore implements ObjectStore {
     boolean passing = answer.code() >= 500 || answer.code() == 429;
     if (passing && (type == null || !type.contains("xml"))) {
       answer.close();
-      throw new IOException("a server in front of it answered " + answer.code());
+      throw new IOException("a proxy returned " + answer.code());
     }
     return answer;
   }
@@ -281,7 +285,7 @@ public final class S3ObjectStore implements ObjectStore {
   }
 
   /**
-   * Objects that other programs put under names that are no keys, as folder markers, are not ours.
+   * Skips objects whose names are not valid keys, such as folder markers written by other tools.
    */
   private void addOwn(Contents item, List<ObjectInfo> page) {
     String key = item.objectName().substring(keyPrefix.length());

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The reading requests of a bucket. Thread-safe. */
+/** Sends the read requests for a bucket. Thread-safe. */
 final class S3Reader {
   private final MinioAsyncClient client;
   private final S3Calls calls;
@@ -41,9 +41,9 @@ final class S3Reader {
   }
 
   /**
-   * One answer with the bytes from {@code offset}; null when it is at or behind the end.
+   * Requests the object from {@code offset}. Returns null if the offset is at or past the end.
    *
-   * @param etag the version that is wanted; null for the present one
+   * @param etag the required version; null for the current one
    */
   @Nullable GetObjectResponse request(S3Key key, long offset, @Nullable String etag)
       throws IOException {
@@ -61,7 +61,7 @@ final class S3Reader {
         return null;
       }
       if (S3Failures.isPreconditionFailed(failure.getCause())) {
-        throw new IOException("object " + key.key() + " was replaced while it was read");
+        throw new IOException("object " + key.key() + " was replaced while it was being read");
       }
       throw S3Failures.translate(key.key(), failure.getCause());
     }
@@ -69,7 +69,7 @@ final class S3Reader {
 
   private GetObjectArgs.Builder get(S3Key key, long offset) {
     GetObjectArgs.Builder args = GetObjectArgs.builder().bucket(bucket).object(key.full());
-    // A range that starts at 0 of an empty object is refused; without one it is answered.
+    // S3 rejects a range starting at 0 for an empty object, so omit the range.
     return offset == 0 ? args : args.offset(offset);
   }
 }

@@ -15,11 +15,12 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object in the making: one put when it stays below a part, otherwise parts of which one is sent
- * while the next one fills. Holds at most two parts in memory.
+ * An object being written. Content that fits one part is sent as a single put; larger content is a
+ * multipart upload in which one part is sent while the next is filled. Holds at most two parts in
+ * memory.
  */
 final class S3Upload extends ObjectStore.Upload {
-  /** The protocol's limit. */
+  /** S3's limit on the number of parts. */
   private static final int PARTS_MAX = 10_000;
 
   private static final int BUFFER_BYTES_FIRST = 64 * 1024;
@@ -74,7 +75,7 @@ final class S3Upload extends ObjectStore.Upload {
         size += count;
       }
     } catch (IOException failure) {
-      // What follows would leave a hole: close() must not publish it.
+      // Later writes would leave a gap, so abort to keep close() from publishing the object.
       abortAfter(failure);
       throw failure;
     }
@@ -108,7 +109,7 @@ final class S3Upload extends ObjectStore.Upload {
     finish();
     Future<Part> sending = inFlight;
     if (sending != null) {
-      // The server may take a part that arrives behind the abort and keep it for ever.
+      // The server may accept a part that arrives after the abort and retain it forever.
       sending.cancel(true);
     }
     if (multipart != null) {
@@ -119,7 +120,7 @@ final class S3Upload extends ObjectStore.Upload {
   @Override
   public ObjectInfo info() {
     if (info == null) {
-      throw new IllegalStateException("upload of " + key.key() + " was not closed with success");
+      throw new IllegalStateException("upload of " + key.key() + " was not closed successfully");
     }
     return info;
   }
@@ -157,7 +158,7 @@ final class S3Upload extends ObjectStore.Upload {
     } catch (InterruptedException interrupted) {
       sending.cancel(true);
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a part was sent");
+      throw new InterruptedIOException("interrupted while uploading a part");
     } catch (ExecutionException failure) {
       throw S3Failures.translate(key.key(), failure.getCause());
     }

@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writing requests of a bucket. Every object carries the id of the put that made it, so that a
- * put whose answer was lost, or was that of a repetition, finds out whether it took effect.
+ * Sends the write requests for a bucket. Every object carries the ID of the put that created it, so
+ * that a put whose response was lost, or whose retry failed, can determine whether it took effect.
  * Thread-safe.
  */
 final class S3Writer {
@@ -62,7 +62,7 @@ final class S3Writer {
     }
   }
 
-  /** Starts an upload in parts. */
+  /** Starts a multipart upload. */
   S3Multipart start(S3Key key) throws IOException {
     String putId = UUID.randomUUID().toString();
     String uploadId =
@@ -167,8 +167,8 @@ final class S3Writer {
   }
 
   /**
-   * The object as the answer names it. Asking for it again could show what another writer put there
-   * meanwhile, whose etag the caller would then take for its own.
+   * Builds the metadata from the write response. A separate HEAD could return the ETag of a
+   * concurrent write, which the caller would mistake for its own.
    */
   private static ObjectInfo written(S3Key key, long size, ObjectWriteResponse answer) {
     Date date = answer.headers().getDate("Date");
@@ -176,7 +176,10 @@ final class S3Writer {
     return new ObjectInfo(key.key(), size, S3Key.plainEtag(answer.etag()), modified);
   }
 
-  /** The object of a failed put that took effect after all; otherwise throws what happened. */
+  /**
+   * Returns the object if a put that reported failure actually took effect; otherwise throws the
+   * translated failure.
+   */
   private ObjectInfo requireOwn(
       S3Key key, String putId, PutCondition condition, S3Calls.GivenUpException failure)
       throws IOException {
@@ -199,7 +202,7 @@ final class S3Writer {
     throw S3Failures.translate(key.key(), cause);
   }
 
-  /** The object if the put has made it; null also when the server does not tell. */
+  /** Returns the object if this put created it; null if it did not or the check fails. */
   private @Nullable ObjectInfo findOwn(S3Key key, String putId, S3Calls.GivenUpException failure) {
     try {
       HeadObjectResponse present = head(key, calls.once());

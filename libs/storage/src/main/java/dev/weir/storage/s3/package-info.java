@@ -1,4 +1,4 @@
-/** The object store in a bucket that speaks the S3 protocol. The only S3 client of the project. */
+/** The object store backed by an S3-compatible bucket. Contains the project's only S3 client. */
 @NullMarked
 package dev.weir.storage.s3;
 
