@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 public record ChartColumn(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("Column of the result.")
+        @JsonPropertyDescription("Name of a column in the query result.")
         String name,
-    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Heading; the name when absent.")
+    @Size(max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Column header. Defaults to the column name.")
         @Nullable String title,
-    @JsonPropertyDescription("How its values are written.") @Nullable ValueFormat format,
-    @Default("false") @JsonPropertyDescription("Draw a bar behind each value.") boolean bar) {}
+    @JsonPropertyDescription("Display format of the column's values.") @Nullable ValueFormat format,
+    @Default("false")
+        @JsonPropertyDescription(
+            "Whether to show a bar behind each value, proportional to its size.")
+        boolean bar) {}

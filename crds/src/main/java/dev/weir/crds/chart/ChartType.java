@@ -2,12 +2,14 @@ package dev.weir.crds.chart;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a chart draws the rows of its query. */
+/** The visualization that a chart uses for the rows of its query. */
 public enum ChartType {
-  /** One figure, optionally with a comparison and a sparkline. */
+  /** A single value, optionally with a comparison value and a sparkline. */
   @JsonProperty("BigNumber")
   BIG_NUMBER,
-  /** Time on x; the first y as bars when there are several, the others as lines over them. */
+  /**
+   * Time on the x axis. With several y columns, the first is shown as bars and the others as lines.
+   */
   @JsonProperty("TimeSeries")
   TIME_SERIES,
   @JsonProperty("Line")
@@ -16,10 +18,10 @@ public enum ChartType {
   AREA,
   @JsonProperty("Bar")
   BAR,
-  /** A cell for each x and y, coloured by value. */
+  /** A cell for each x and y, colored by value. */
   @JsonProperty("HeatMap")
   HEAT_MAP,
-  /** Bars that touch: x is where a bin starts, y its count. */
+  /** Adjacent bars: x is the lower bound of a bin and y its count. */
   @JsonProperty("Histogram")
   HISTOGRAM,
   @JsonProperty("Scatter")
@@ -28,33 +30,34 @@ public enum ChartType {
   PIE,
   @JsonProperty("Table")
   TABLE,
-  /** A square for each day of x, coloured by value. */
+  /** A square for each day in x, colored by value. */
   @JsonProperty("Calendar")
   CALENDAR,
   /**
-   * A box for each x; y has five columns: lowest, first quartile, median, third quartile, highest.
+   * A box for each x. The five y columns are minimum, first quartile, median, third quartile and
+   * maximum.
    */
   @JsonProperty("BoxPlot")
   BOX_PLOT,
-  /** Steps, the largest on top: x names them, value is how many are left. */
+  /** Funnel stages, largest first: x names the stage and value is its count. */
   @JsonProperty("Funnel")
   FUNNEL,
-  /** Areas as large as their value: x names them, series puts them into groups. */
+  /** Rectangles sized by value: x labels them and series groups them. */
   @JsonProperty("Treemap")
   TREEMAP,
-  /** Streams as wide as their value, from x to the first y. */
+  /** Flows from x to the first y column, with widths proportional to value. */
   @JsonProperty("Sankey")
   SANKEY,
-  /** Points on a map of the world: x is the longitude, the first y the latitude. */
+  /** Points on a world map: x is the longitude and the first y column the latitude. */
   @JsonProperty("PointMap")
   POINT_MAP,
-  /** Countries coloured by value: x has their English names or ISO codes. */
+  /** Countries colored by value: x holds their English names or ISO codes. */
   @JsonProperty("RegionMap")
   REGION_MAP,
   /** A table with a column for each x and a row for each y. */
   @JsonProperty("PivotTable")
   PIVOT_TABLE,
-  /** Markdown; has `text` and no rows. */
+  /** Markdown from {@code text}, without a query. */
   @JsonProperty("Text")
   TEXT
 }

@@ -7,41 +7,43 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which column of the result means what in the chart. */
+/** Maps the columns of a query result to the visual channels of a chart. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Encoding(
     @JsonPropertyDescription(
-            "Column along the horizontal axis; where a bin starts (Histogram); time of the"
-                + " sparkline (BigNumber); longitude (PointMap); English name or ISO code of a"
-                + " country (RegionMap).")
+            "Column for the horizontal axis. Histogram: the lower bound of a bin. "
+                + "BigNumber: the time axis of the sparkline. PointMap: the longitude. "
+                + "RegionMap: the English name or ISO code of a country.")
         @Nullable String x,
     @Size(max = 20)
         @JsonPropertyDescription(
-            "Columns along the vertical axis: one series each. HeatMap: the first names the row."
-                + " Histogram: the first is the count. TimeSeries with several: the first is drawn"
-                + " as bars, the others as lines. BigNumber: the first is the sparkline. PointMap:"
-                + " the first is the latitude. PivotTable: each is a row header.")
+            "Columns for the vertical axis, one series each. HeatMap: the first labels "
+                + "the rows. Histogram: the first is the count. TimeSeries: with several "
+                + "columns, the first is shown as bars and the others as lines. BigNumber: "
+                + "the first is the sparkline. PointMap: the first is the latitude. "
+                + "PivotTable: each is a row header.")
         List<String> y,
     @JsonPropertyDescription("Column whose values split the rows into series.")
         @Nullable String series,
-    @JsonPropertyDescription("Column whose values choose the colour of a mark.")
+    @JsonPropertyDescription("Column whose values determine the color of each mark.")
         @Nullable String color,
     @JsonPropertyDescription(
-            "Column of the figure (BigNumber, first row), of the colour (HeatMap, PointMap,"
-                + " RegionMap) or of the slice (Pie).")
+            "Column with the measure: the displayed number (BigNumber, first row), the "
+                + "color scale (HeatMap, PointMap, RegionMap) or the slice size (Pie).")
         @Nullable String value,
-    @JsonPropertyDescription("Column whose values choose the size of a mark (Scatter, PointMap).")
-        @Nullable String size,
-    @JsonPropertyDescription("Column that is written beside a mark in place of `x`.")
-        @Nullable String label,
     @JsonPropertyDescription(
-            "Column that the figure is compared with: BigNumber shows it small behind the subtitle"
-                + " (first row), Bar as a dashed line (first row), TimeSeries as a dashed line.")
+            "Column whose values determine the size of each mark (Scatter, PointMap).")
+        @Nullable String size,
+    @JsonPropertyDescription("Column that labels each mark instead of `x`.") @Nullable String label,
+    @JsonPropertyDescription(
+            "Column with a comparison value. BigNumber shows its first row after the "
+                + "subtitle, Bar shows its first row as a dashed line, and TimeSeries shows "
+                + "it as a dashed series.")
         @Nullable String compare,
     @Size(max = 20)
         @JsonPropertyDescription(
-            "Additional measures: a PivotTable shows them beside `value`, other types"
-                + " report them as not shown.")
+            "Additional measure columns. A PivotTable shows them next to `value`; other"
+                + " chart types list them as not shown.")
         List<String> values) {
 
   public Encoding {
@@ -49,7 +51,7 @@ public record Encoding(
     values = Copies.of(values);
   }
 
-  /** An encoding that says nothing, as of a table that shows every column. */
+  /** An encoding that maps no columns, as for a table that shows all columns. */
   public static final Encoding EMPTY =
       new Encoding(null, List.of(), null, null, null, null, null, null, List.of());
 }

@@ -2,24 +2,27 @@ package dev.weir.crds.chart;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a number means, and so how it is written. */
+/** The meaning of a value, which determines how it is displayed. */
 public enum FormatKind {
   @JsonProperty("Number")
   NUMBER,
-  /** A share: 0.255 is written 25.5 %. */
+  /** A fraction, displayed as a percentage: 0.255 is 25.5%. */
   @JsonProperty("Percent")
   PERCENT,
   @JsonProperty("Bytes")
   BYTES,
-  /** Seconds, written in the unit that fits. */
+  /** Seconds, displayed in a suitable unit. */
   @JsonProperty("Duration")
   DURATION,
   @JsonProperty("Date")
   DATE,
-  /** The unit is the currency. */
+  /** An amount of money. The format's unit is the currency. */
   @JsonProperty("Money")
   MONEY,
-  /** A number that names something and counts nothing, as an id or a year: only its digits. */
+  /**
+   * A number that identifies rather than measures, such as an ID or a year. Displayed as plain
+   * digits.
+   */
   @JsonProperty("Identifier")
   IDENTIFIER
 }

@@ -9,18 +9,24 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** How values are written. */
+/** The display format of values. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ValueFormat(
-    @Default("Number") @JsonPropertyDescription("What the value means.") FormatKind kind,
-    @Min(0) @Max(10) @JsonPropertyDescription("Digits behind the point; as needed when absent.")
+    @Default("Number")
+        @JsonPropertyDescription("Kind of value, which determines how it is displayed.")
+        FormatKind kind,
+    @Min(0)
+        @Max(10)
+        @JsonPropertyDescription("Number of decimal places. Chosen automatically if omitted.")
         @Nullable Integer decimals,
     @Size(max = 20)
         @JsonPropertyDescription(
-            "Written behind the value. When `kind` is Money, the currency as an ISO 4217"
-                + " code; no currency sign when absent.")
+            "Unit displayed after the value. If `kind` is Money, the ISO 4217 currency "
+                + "code; no currency symbol is shown if omitted.")
         @Nullable String unit,
-    @Default("false") @JsonPropertyDescription("Write 2.54 M in place of 2,540,000.")
+    @Default("false")
+        @JsonPropertyDescription(
+            "Whether to abbreviate large numbers, for example 2.54 M instead of 2,540,000.")
         boolean compact) {
 
   public ValueFormat {

@@ -1,4 +1,4 @@
-/** What a chart shows and how, shared by dashboards and notebooks. */
+/** Chart types, encodings and formats, shared by dashboards and notebooks. */
 @NullMarked
 package dev.weir.crds.chart;
 

@@ -11,26 +11,28 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** As many nodes as there is work, between two bounds. */
+/** Scales the number of nodes with the query load, between a minimum and a maximum. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(value = "self.min <= self.max", message = "min must not be more than max")
 public record Autoscaling(
     @Default("0")
         @Min(0)
         @Max(1000)
-        @JsonPropertyDescription("Fewest nodes; 0 lets the cluster sleep.")
+        @JsonPropertyDescription(
+            "Minimum number of nodes. 0 allows the cluster to scale to zero when idle.")
         Integer min,
-    @Required @Min(1) @Max(1000) @JsonPropertyDescription("Most nodes.") int max,
+    @Required @Min(1) @Max(1000) @JsonPropertyDescription("Maximum number of nodes.") int max,
     @Default("4")
         @Min(1)
         @Max(1000)
-        @JsonPropertyDescription("Queries that a node should run at once.")
+        @JsonPropertyDescription("Target number of concurrent queries per node.")
         Integer targetConcurrentQueries,
     @Default("10m")
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
         @Size(min = 2, max = 32)
         @JsonPropertyDescription(
-            "Idle time after which a cluster with `min` 0 sleeps; the next query wakes it and is held.")
+            "Idle time after which a cluster with `min` 0 scales to zero, such as "
+                + "`10m`. The next query resumes the cluster and waits for a node.")
         String suspendAfter) {
 
   public Autoscaling {

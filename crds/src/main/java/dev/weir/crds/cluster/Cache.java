@@ -8,18 +8,23 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** What a node keeps of the object store on its own disk. It may be lost at any time. */
+/** A node's local disk cache of the object store. Its contents may be lost at any time. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Cache(
     @Default("50Gi")
         @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
-        @JsonPropertyDescription("Disk of each node.")
+        @JsonPropertyDescription("Size of each node's cache disk, such as `50Gi`.")
         String size,
-    @Default("LoadOnDemand") @JsonPropertyDescription("What is brought to the disk, and when.")
+    @Default("LoadOnDemand")
+        @JsonPropertyDescription(
+            "Which data is cached in advance: nothing (LoadOnDemand), file footers and indexes "
+                + "(LoadIndexes), or all data of the tables that the node serves (LoadAll).")
         CacheStrategy strategy,
     @Size(max = 253)
-        @JsonPropertyDescription("Storage class of the disk; the disk of the machine when absent.")
+        @JsonPropertyDescription(
+            "StorageClass of the cache disk. If omitted, the Kubernetes node's local disk "
+                + "is used.")
         @Nullable String storageClassName) {
 
   public Cache {

@@ -2,15 +2,15 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is brought to the disk of a node, and when. */
+/** Specifies which data a compute node loads into its disk cache, and when. */
 public enum CacheStrategy {
-  /** The column chunks that a query needs. */
+  /** Caches column chunks when a query needs them. */
   @JsonProperty("LoadOnDemand")
   LOAD_ON_DEMAND,
-  /** Footers and indexes at once, column chunks on demand. */
+  /** Prefetches footers and indexes, and caches column chunks on demand. */
   @JsonProperty("LoadIndexes")
   LOAD_INDEXES,
-  /** Everything that the node is responsible for. */
+  /** Prefetches all data that the node is responsible for. */
   @JsonProperty("LoadAll")
   LOAD_ALL
 }

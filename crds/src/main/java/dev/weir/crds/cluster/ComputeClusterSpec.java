@@ -14,36 +14,47 @@ import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster as it is wanted. */
+/** The desired state of a ComputeCluster. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "!(has(self.replicas) && has(self.autoscaling))",
-    message = "give replicas or autoscaling, not both: two would fight over the number of nodes")
+    message = "replicas and autoscaling are mutually exclusive")
 @ValidationRule(
     value = "self.engine == 'Trino' || !has(self.trinoProperties)",
-    message = "trinoProperties belong to engine Trino")
+    message = "trinoProperties requires engine Trino")
 @ValidationRule(
     value = "self.warehouseRef.name == oldSelf.warehouseRef.name",
-    message = "warehouseRef cannot be changed; make a new cluster")
+    message = "warehouseRef cannot be changed; create a new cluster")
 public record ComputeClusterSpec(
-    @Required @JsonPropertyDescription("The Warehouse whose tables it reads.")
+    @Required @JsonPropertyDescription("The Warehouse whose tables this cluster queries.")
         ObjectRef warehouseRef,
-    @Default("Native") @JsonPropertyDescription("What runs the queries.") Engine engine,
-    @JsonPropertyDescription("How its nodes are made.") PodSettings node,
-    @JsonPropertyDescription("What a node keeps on its own disk.") Cache cache,
+    @Default("Native")
+        @JsonPropertyDescription(
+            "Query engine of the nodes. Native is DuckDB; Trino is not implemented yet.")
+        Engine engine,
+    @JsonPropertyDescription("Resources, scheduling and metadata of the compute pods.")
+        PodSettings node,
+    @JsonPropertyDescription("Local disk cache of each node.") Cache cache,
     @SpecReplicas
         @Min(0)
         @Max(1000)
         @JsonPropertyDescription(
-            "Nodes, when you or a HorizontalPodAutoscaler decide; the operator writes 1 when neither this nor `autoscaling` is given.")
+            "Number of nodes, set manually or by a HorizontalPodAutoscaler. Mutually "
+                + "exclusive with `autoscaling`. The operator sets it to 1 if both are "
+                + "omitted.")
         @Nullable Integer replicas,
-    @JsonPropertyDescription("Nodes, when Weir decides.") @Nullable Autoscaling autoscaling,
+    @JsonPropertyDescription(
+            "Lets Weir scale the number of nodes with the query load. Mutually exclusive with "
+                + "`replicas`.")
+        @Nullable Autoscaling autoscaling,
     @Default("false")
         @JsonPropertyDescription(
-            "Put the cluster to sleep; queries wait until this is taken back or their deadline passes.")
+            "Whether to scale the cluster to zero. Queries wait until the cluster is "
+                + "resumed or their timeout expires.")
         boolean suspend,
-    @JsonPropertyDescription("Bounds of what queries may take.") QueryLimits limits,
-    @JsonPropertyDescription("Session and server properties (engine Trino).")
+    @JsonPropertyDescription("Concurrency, time and resource limits for queries.")
+        QueryLimits limits,
+    @JsonPropertyDescription("Trino session and server properties. Requires engine Trino.")
         Map<String, String> trinoProperties) {
 
   public ComputeClusterSpec {

@@ -10,24 +10,27 @@ import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a cluster. */
+/** The observed state of a ComputeCluster. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ComputeClusterStatus(
-    @JsonPropertyDescription("`Ready` and the parts it is made of.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions. `Ready` summarizes the others.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @StatusReplicas @JsonPropertyDescription("Nodes that there are.") @Nullable Integer replicas,
-    @LabelSelector @JsonPropertyDescription("Labels of its pods, for the scale subresource.")
+    @StatusReplicas @JsonPropertyDescription("Current number of nodes.") @Nullable Integer replicas,
+    @LabelSelector
+        @JsonPropertyDescription("Label selector of the cluster's pods, for the scale subresource.")
         @Nullable String selector,
-    @JsonPropertyDescription("Nodes that take queries.") @Nullable Integer readyReplicas,
-    @JsonPropertyDescription("Nodes that there should be.") @Nullable Integer desiredReplicas,
-    @JsonPropertyDescription("Queries that run.") @Nullable Integer runningQueries,
-    @JsonPropertyDescription("Queries that wait.") @Nullable Integer queuedQueries,
-    @JsonPropertyDescription("When the last query ended, as RFC 3339.")
+    @JsonPropertyDescription("Number of nodes that accept queries.")
+        @Nullable Integer readyReplicas,
+    @JsonPropertyDescription("Desired number of nodes.") @Nullable Integer desiredReplicas,
+    @JsonPropertyDescription("Number of running queries.") @Nullable Integer runningQueries,
+    @JsonPropertyDescription("Number of queued queries.") @Nullable Integer queuedQueries,
+    @JsonPropertyDescription("Time at which the last query finished, in RFC 3339 format.")
         @Nullable String lastQueryTime,
-    @JsonPropertyDescription("Why the number of nodes last changed.")
+    @JsonPropertyDescription("Reason for the last change in the number of nodes.")
         @Nullable String lastScaleReason,
-    @JsonPropertyDescription("The last failure.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {
 
   public ComputeClusterStatus {

@@ -2,12 +2,12 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What runs the queries. */
+/** The query engine of a ComputeCluster. */
 public enum Engine {
-  /** DuckDB on every node, with a cache on its disk. */
+  /** DuckDB on every node, with a local disk cache. */
   @JsonProperty("Native")
   NATIVE,
-  /** Trino over the same catalog, for queries that outgrow a node. */
+  /** Trino on the same catalog, for queries that exceed one node. Not implemented yet. */
   @JsonProperty("Trino")
   TRINO
 }

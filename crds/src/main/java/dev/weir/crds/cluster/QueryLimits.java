@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds of what queries may take. */
+/** Concurrency, time and resource limits for the queries of a cluster. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record QueryLimits(
     @Default("1000")
@@ -19,7 +19,10 @@ public record QueryLimits(
         @JsonPropertyDescription(
             "Maximum number of queued queries on each gateway; further queries fail with QUEUE_FULL.")
         Integer queueMax,
-    @Default("8") @Min(1) @Max(1000) @JsonPropertyDescription("Queries that a node runs at once.")
+    @Default("8")
+        @Min(1)
+        @Max(1000)
+        @JsonPropertyDescription("Maximum number of concurrent queries per node.")
         Integer concurrentQueriesMax,
     @Default("10m")
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
@@ -30,17 +33,21 @@ public record QueryLimits(
     @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
         @JsonPropertyDescription(
-            "Memory of one query, beyond which it spills to disk or fails; values below 16Mi count as 16Mi. When absent, queries share the memory of the node.")
+            "Memory limit per query, beyond which it spills to disk or fails. Values "
+                + "below 16Mi are raised to 16Mi. If omitted, queries share the node's "
+                + "memory.")
         @Nullable String memory,
     @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
         @JsonPropertyDescription(
-            "Disk space on each node for data that does not fit into memory; 20000Mi when absent.")
+            "Disk space per node for query data that does not fit in memory. Defaults "
+                + "to 20000Mi.")
         @Nullable String spill,
     @Min(1)
         @Max(10000000000d)
         @JsonPropertyDescription(
-            "Maximum number of rows in one result; a query that returns more fails with RESULT_TOO_LARGE. Unlimited when absent.")
+            "Maximum number of rows in one result; a query that returns more fails with"
+                + " RESULT_TOO_LARGE. Unlimited if omitted.")
         @Nullable Long resultRowsMax) {
 
   public QueryLimits {

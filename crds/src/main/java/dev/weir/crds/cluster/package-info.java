@@ -1,4 +1,4 @@
-/** The kind ComputeCluster. */
+/** The ComputeCluster custom resource. */
 @NullMarked
 package dev.weir.crds.cluster;
 

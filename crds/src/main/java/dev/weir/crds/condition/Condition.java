@@ -5,18 +5,25 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/** One observation about a resource, in the shape that Kubernetes gives conditions. */
+/** A status condition in the standard Kubernetes format. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Condition(
     @Required
-        @JsonPropertyDescription("What is observed: `Ready` and the parts that it is made of.")
+        @JsonPropertyDescription(
+            "Type of the condition, such as `Ready`, `Accepted` or `ResolvedRefs`.")
         String type,
-    @Required @JsonPropertyDescription("`True`, `False` or `Unknown`.") String status,
-    @Required @JsonPropertyDescription("Why, as one CamelCase word for programs.") String reason,
-    @Required @JsonPropertyDescription("Why, and what to do, for people.") String message,
-    @Required @JsonPropertyDescription("When `status` last changed, as RFC 3339 in UTC.")
+    @Required @JsonPropertyDescription("Status of the condition: `True`, `False` or `Unknown`.")
+        String status,
+    @Required @JsonPropertyDescription("Machine-readable reason for the status, in CamelCase.")
+        String reason,
+    @Required
+        @JsonPropertyDescription(
+            "Human-readable explanation of the status, with the next step if there is one.")
+        String message,
+    @Required
+        @JsonPropertyDescription("Time at which `status` last changed, in RFC 3339 format and UTC.")
         String lastTransitionTime,
-    @JsonPropertyDescription("The generation of the specification that was observed.")
+    @JsonPropertyDescription("The `metadata.generation` that this condition describes.")
         @Nullable Long observedGeneration) {
 
   public static final String TRUE = "True";

@@ -1,18 +1,18 @@
 package dev.weir.crds.condition;
 
-/** What is observed of a resource, in the order in which a status lists it. */
+/** The condition types, in the order in which a status lists them. */
 public enum ConditionType {
-  /** The resource is what its specification says. The sum of all others. */
+  /** The actual state matches the spec. Summarizes all other conditions. */
   READY("Ready"),
-  /** The specification makes sense. */
+  /** The spec is valid. */
   ACCEPTED("Accepted"),
-  /** Every object that the specification names is there and usable. */
+  /** Every object that the spec references exists and is usable. */
   RESOLVED_REFS("ResolvedRefs"),
-  /** Something is being changed. kstatus waits while it is true. */
+  /** A change is in progress. kstatus waits while this is true. */
   RECONCILING("Reconciling"),
-  /** The resource works only in part: replicas are missing, or its last run failed. */
+  /** The resource is only partly working: replicas are missing, or its last run failed. */
   DEGRADED("Degraded"),
-  /** The cluster has no nodes because nobody asked, and wakes with the next query. */
+  /** The cluster is scaled to zero. An idle cluster resumes with the next query. */
   SUSPENDED("Suspended");
 
   private final String text;
@@ -21,7 +21,7 @@ public enum ConditionType {
     this.text = text;
   }
 
-  /** As it is written in a status. */
+  /** Returns the type as it appears in a status. */
   public String text() {
     return text;
   }

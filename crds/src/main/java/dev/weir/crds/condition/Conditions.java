@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditions of one reconcile, and the one place where they meet those of the last: a condition
- * whose status did not change keeps its time, and a newer generation wins. One for each reconcile;
- * not thread-safe.
+ * Collects the conditions of one reconciliation and merges them with the stored conditions. A
+ * condition whose status is unchanged keeps its transition time, and the newer generation wins.
+ * Create one instance per reconciliation; not thread-safe.
  */
 public final class Conditions {
   private final List<Condition> before;
@@ -21,9 +21,11 @@ public final class Conditions {
   private final Map<String, Condition> observed = new LinkedHashMap<>();
 
   /**
-   * @param before of the stored status
-   * @param generation that is being reconciled; null when there is no API server to count
-   * @param now when
+   * Starts from the stored conditions.
+   *
+   * @param before the conditions of the stored status
+   * @param generation the generation being reconciled; null if no API server assigns generations
+   * @param now the transition time for changed conditions
    */
   public Conditions(List<Condition> before, @Nullable Long generation, Instant now) {
     this.before = List.copyOf(before);
@@ -31,7 +33,7 @@ public final class Conditions {
     this.now = now.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Whether {@code conditions} has one of that type whose status is {@code True}. */
+  /** Returns whether {@code conditions} contains the given type with status {@code True}. */
   public static boolean isTrue(List<Condition> conditions, ConditionType type) {
     return conditions.stream()
         .anyMatch(
@@ -39,24 +41,24 @@ public final class Conditions {
                 condition.type().equals(type.text()) && condition.status().equals(Condition.TRUE));
   }
 
-  /** It is so. */
+  /** Sets a condition to {@code True}. */
   public Conditions holds(ConditionType type, Reason reason, String message) {
     return put(type, Condition.TRUE, reason, message);
   }
 
-  /** It is not so. */
+  /** Sets a condition to {@code False}. */
   public Conditions fails(ConditionType type, Reason reason, String message) {
     return put(type, Condition.FALSE, reason, message);
   }
 
-  /** It cannot be told yet. */
+  /** Sets a condition to {@code Unknown}. */
   public Conditions unknown(ConditionType type, Reason reason, String message) {
     return put(type, Condition.UNKNOWN, reason, message);
   }
 
   /**
-   * It is so, unless more is known of this generation: what was found out before is not forgotten
-   * while it cannot be found out again.
+   * Sets a condition to {@code True}, unless it is already stored for this generation. This
+   * preserves an earlier finding while it cannot be verified again.
    */
   public Conditions holdsUnlessKnown(ConditionType type, Reason reason, String message) {
     boolean known =
@@ -79,8 +81,8 @@ public final class Conditions {
   }
 
   /**
-   * All conditions in the order of {@link ConditionType}: those that were put, and those of before
-   * that were not, unless they are about an older generation.
+   * Returns the conditions in the order of {@link ConditionType}: those set on this instance, and
+   * the other stored conditions unless they describe an older generation.
    */
   public List<Condition> toList() {
     Map<String, Condition> merged = new LinkedHashMap<>();

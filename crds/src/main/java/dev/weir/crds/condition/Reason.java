@@ -1,54 +1,57 @@
 package dev.weir.crds.condition;
 
-/** Every reason that a condition of Weir can give. A released reason keeps its name and meaning. */
+/** The reasons of Weir's conditions. A released reason keeps its name and meaning. */
 public enum Reason {
-  /** It is as the specification says. */
+  /** The actual state matches the spec. */
   AS_SPECIFIED("AsSpecified"),
-  /** The specification passed validation. */
+  /** The spec passed validation. */
   VALID("Valid"),
-  /** The specification is wrong; the message lists every problem. */
+  /** The spec is invalid; the message lists every problem. */
   INVALID_SPEC("InvalidSpec"),
-  /** Every reference was found. */
+  /** All references are resolved. */
   RESOLVED("Resolved"),
-  /** A named object is not there. */
+  /** A referenced object does not exist. */
   REFERENCE_NOT_FOUND("ReferenceNotFound"),
-  /** A named object is there and has not caught up with its own specification. */
+  /** A referenced object exists, but its status lags behind its spec. */
   REFERENCE_NOT_READY("ReferenceNotReady"),
-  /** The kind is accepted and nothing acts on it in this version. */
+  /** The resource is valid, but uses a feature that this version does not implement. */
   NOT_YET_SUPPORTED("NotYetSupported"),
-  /** What is asked for cannot be done to what is there without losing data. */
+  /** The requested change cannot be applied without losing data. */
   INCOMPATIBLE_CHANGE("IncompatibleChange"),
-  /** A query of the resource does not run: syntax, an unknown name, a wrong type. */
+  /**
+   * A query of the resource is invalid because of a syntax error, an unknown name or a type
+   * mismatch.
+   */
   QUERY_INVALID("QueryInvalid"),
-  /** Queries name tables that are not there (yet), and nothing else is wrong. */
+  /** The only problem is that queries reference tables that do not exist yet. */
   TABLE_NOT_FOUND("TableNotFound"),
-  /** The principal that applies has no right to. */
+  /** The principal that applies the resource lacks a required privilege. */
   PERMISSION_DENIED("PermissionDenied"),
-  /** A part of Weir did not answer; it is tried again. */
+  /** A Weir component did not respond. The operation is retried. */
   UNAVAILABLE("Unavailable"),
-  /** The part that was asked refused; the message is its own. */
+  /** A component rejected the change; the message is that component's error. */
   APPLY_FAILED("ApplyFailed"),
-  /** Another change was committed at the same time; it is tried again. */
+  /** A concurrent change was committed first. The operation is retried. */
   CONFLICT("Conflict"),
   /** Data is being loaded into the table. */
   LOADING("Loading"),
   /** Data could not be loaded. */
   LOAD_FAILED("LoadFailed"),
-  /** Pods are being made or are not ready. */
+  /** Pods are being created or are not ready yet. */
   PROGRESSING("Progressing"),
-  /** A new version or configuration replaces the old, pod by pod. */
+  /** Pods are being replaced one by one with a new version or configuration. */
   ROLLING_UPDATE("RollingUpdate"),
-  /** Idle for longer than `suspendAfter`. */
+  /** The cluster has been idle for longer than {@code suspendAfter}. */
   IDLE("Idle"),
-  /** Annotation `weir.dev/paused`: nothing is changed until it is taken away. */
+  /** Reconciliation is paused until the annotation {@code weir.dev/paused} is removed. */
   PAUSED("Paused"),
-  /** `suspend: true`. */
+  /** The spec sets {@code suspend: true}. */
   SUSPENDED_BY_USER("SuspendedByUser"),
   /** Some replicas are missing. */
   REPLICAS_MISSING("ReplicasMissing"),
-  /** The secret that is named is missing or lacks a key. */
+  /** A referenced Secret does not exist or lacks a key. */
   SECRET_NOT_FOUND("SecretNotFound"),
-  /** The object store, database or another service outside cannot be reached. */
+  /** The object store, the database or another external service is unreachable. */
   DEPENDENCY_UNREACHABLE("DependencyUnreachable"),
   /** The last run of a report or a scheduled notebook failed. */
   RUN_FAILED("RunFailed"),
@@ -61,7 +64,7 @@ public enum Reason {
     this.text = text;
   }
 
-  /** As it is written in a condition: CamelCase. */
+  /** Returns the reason as it appears in a condition, in CamelCase. */
   public String text() {
     return text;
   }

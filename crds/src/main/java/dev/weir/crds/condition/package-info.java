@@ -1,4 +1,4 @@
-/** The conditions that every status carries, their reasons, and the one place that merges them. */
+/** Status conditions, their reasons, and the logic that merges them. */
 @NullMarked
 package dev.weir.crds.condition;
 

@@ -15,55 +15,77 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A connection as it is wanted. */
+/** The desired state of a Connection. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
         "self.type == 'Jdbc' ? has(self.jdbcUrl) && has(self.driverClass) && !has(self.host) && !has(self.port) && !has(self.database) : has(self.host) && has(self.database) && !has(self.jdbcUrl) && !has(self.driverClass)",
     message =
-        "type Jdbc needs jdbcUrl and driverClass and takes no host, port or database; every other type needs host and database and takes no jdbcUrl or driverClass")
+        "type Jdbc requires jdbcUrl and driverClass and does not allow host, port or "
+            + "database; all other types require host and database and do not allow jdbcUrl "
+            + "or driverClass")
 public record ConnectionSpec(
-    @Required @JsonPropertyDescription("The Warehouse whose queries may use it.")
+    @Required @JsonPropertyDescription("The Warehouse whose queries may use this connection.")
         ObjectRef warehouseRef,
-    @Required @JsonPropertyDescription("What kind of database it is.") ConnectionType type,
+    @Required
+        @JsonPropertyDescription(
+            "Type of the external database. MySQL includes MariaDB. Jdbc is not implemented yet.")
+        ConnectionType type,
     @Pattern("^[a-z][a-z0-9_]*$")
         @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "How SQL names it, before the namespace; the name of the resource with `_` for `-` when absent.")
+            "Catalog name in SQL, as in `catalog.schema.table`. Defaults to the "
+                + "resource name with `-` replaced by `_`.")
         @Nullable String catalogName,
-    @Size(min = 1, max = 253) @JsonPropertyDescription("Host name.") @Nullable String host,
-    @Min(1) @Max(65535) @JsonPropertyDescription("Port; the usual one of its type when absent.")
+    @Size(min = 1, max = 253) @JsonPropertyDescription("Host name of the database server.")
+        @Nullable String host,
+    @Min(1)
+        @Max(65535)
+        @JsonPropertyDescription(
+            "Port of the database server. Defaults to the standard port of the type.")
         @Nullable Integer port,
-    @Size(min = 1, max = 253) @JsonPropertyDescription("Database, or catalog of Trino.")
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription("Name of the database, or of the catalog for Trino.")
         @Nullable String database,
     @Pattern("^jdbc:[a-z0-9]+:.+")
         @Size(max = 2000)
-        @JsonPropertyDescription("URL without user and password (Jdbc).")
+        @JsonPropertyDescription("JDBC URL without user name and password. Only for type Jdbc.")
         @Nullable String jdbcUrl,
-    @Size(max = 500) @JsonPropertyDescription("Class of the driver (Jdbc).")
+    @Size(max = 500) @JsonPropertyDescription("Class name of the JDBC driver. Only for type Jdbc.")
         @Nullable String driverClass,
     @JsonPropertyDescription(
-            "Secret with the keys `username` and `password`, and `ca.crt` when the server's certificate is to be checked.")
+            "Secret with the keys `username` and `password`. Add `ca.crt` to verify the"
+                + " server's certificate.")
         @Nullable ObjectRef secretRef,
-    @JsonPropertyDescription("Properties of the driver; no secrets.")
+    @JsonPropertyDescription("Additional JDBC driver properties. Do not put credentials here.")
         Map<String, String> properties,
-    @Default("true") @JsonPropertyDescription("Refuse statements that write.") Boolean readOnly,
-    @Default("4") @Min(1) @Max(100) @JsonPropertyDescription("Connections that each node opens.")
+    @Default("true")
+        @JsonPropertyDescription(
+            "Whether statements that write are rejected. Only `true` is implemented.")
+        Boolean readOnly,
+    @Default("4")
+        @Min(1)
+        @Max(100)
+        @JsonPropertyDescription(
+            "Maximum number of connections that each node opens to the database.")
         Integer connectionsMax,
-    @Default("true") @JsonPropertyDescription("Refuse to connect without TLS.") Boolean requireTls,
+    @Default("true") @JsonPropertyDescription("Whether connections without TLS are refused.")
+        Boolean requireTls,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "Schemas whose tables are in the catalog. When absent: all; of MySQL, whose databases are its schemas, `database`.")
+            "Schemas whose tables appear in the catalog. Defaults to all schemas; for "
+                + "MySQL, where schemas are databases, defaults to `database`.")
         List<String> schemas,
     @Default("10000000")
         @Min(1)
         @JsonPropertyDescription(
-            "Rows that one query may fetch of one table, after what the database filters.")
+            "Maximum number of rows that one query may fetch from one table, after the "
+                + "filters that the database applies.")
         Long rowsMax,
     @Default("300")
         @Min(1)
         @Max(86_400)
-        @JsonPropertyDescription("Seconds that one query of the database may take.")
+        @JsonPropertyDescription("Timeout in seconds for each query sent to the database.")
         Integer timeoutSeconds) {
 
   public ConnectionSpec {

@@ -8,18 +8,22 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a connection. */
+/** The observed state of a Connection. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ConnectionStatus(
-    @JsonPropertyDescription("`Ready` and the parts it is made of.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions. `Ready` summarizes the others.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("How SQL names it.") @Nullable String catalogName,
-    @JsonPropertyDescription("What the database says it is.") @Nullable String serverVersion,
-    @JsonPropertyDescription("Tables that it has brought into the catalog.") @Nullable Long tables,
-    @JsonPropertyDescription("Not set any more; `Ready` says since when it is reached.")
+    @JsonPropertyDescription("Catalog name of the connection in SQL.") @Nullable String catalogName,
+    @JsonPropertyDescription("Product name and version that the database reports.")
+        @Nullable String serverVersion,
+    @JsonPropertyDescription("Number of external tables in the catalog.") @Nullable Long tables,
+    @JsonPropertyDescription(
+            "Deprecated and no longer set. The `Ready` condition shows since when the database "
+                + "has been reachable.")
         @Nullable String lastCheckTime,
-    @JsonPropertyDescription("The last failure.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {
 
   public ConnectionStatus {

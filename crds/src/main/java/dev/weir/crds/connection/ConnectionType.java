@@ -2,16 +2,16 @@ package dev.weir.crds.connection;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What kind of database it is. */
+/** The type of an external database. */
 public enum ConnectionType {
   @JsonProperty("PostgreSQL")
   POSTGRESQL,
-  /** And MariaDB. */
+  /** MySQL or MariaDB. */
   @JsonProperty("MySQL")
   MYSQL,
   @JsonProperty("Trino")
   TRINO,
-  /** Any other, by a driver that is on the class path of the workers. */
+  /** Any other database, through a JDBC driver on the workers' class path. Not implemented yet. */
   @JsonProperty("Jdbc")
   JDBC
 }

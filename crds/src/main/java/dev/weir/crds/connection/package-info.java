@@ -1,4 +1,4 @@
-/** The kind Connection. */
+/** The Connection custom resource. */
 @NullMarked
 package dev.weir.crds.connection;
 

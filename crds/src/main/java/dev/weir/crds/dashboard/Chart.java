@@ -25,55 +25,70 @@ import org.jspecify.annotations.Nullable;
     message = "exactly one of query and sql must be given")
 @ValidationRule(
     value = "(self.type == 'Text') == has(self.text)",
-    message = "text is what a chart of type Text shows, and no other")
+    message = "text is required for a chart of type Text and not allowed for other types")
 @ValidationRule(
     value = "self.type != 'Text' || (!has(self.query) && !has(self.sql))",
-    message = "a chart of type Text has no rows: leave out query and sql")
+    message = "a chart of type Text must not have query or sql")
 public record Chart(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Unique among the charts of the dashboard.")
+        @JsonPropertyDescription("Name of the chart, unique within the dashboard.")
         String name,
-    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Heading; the name when absent.")
+    @Size(max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Title of the chart. Defaults to the name.")
         @Nullable String title,
-    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Small print beside the heading.")
+    @Size(max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Secondary text shown next to the title.")
         @Nullable String subtitle,
-    @Required @JsonPropertyDescription("How the rows are drawn.") ChartType type,
+    @Required @JsonPropertyDescription("Type of visualization.") ChartType type,
     @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Name of the query whose rows it shows. This or `sql`.")
+        @JsonPropertyDescription(
+            "Name of the entry in `queries` that provides the chart's data. Mutually "
+                + "exclusive with `sql`.")
         @Nullable String query,
     @Size(min = 1, max = Patterns.SQL_MAX)
-        @JsonPropertyDescription("A query of its own. This or `query`.")
+        @JsonPropertyDescription(
+            "Inline SQL query that provides the chart's data. Mutually exclusive with "
+                + "`query`.")
         @Nullable String sql,
-    @JsonPropertyDescription("Which column means what. Only a Table needs none.") Encoding encoding,
+    @JsonPropertyDescription(
+            "Maps result columns to the chart's axes and other visual channels. Required for "
+                + "all types except Table and Text.")
+        Encoding encoding,
     @Size(max = 100)
-        @JsonPropertyDescription("Columns of a Table, in order; every column when absent.")
+        @JsonPropertyDescription(
+            "Columns that a Table chart shows, in order. Defaults to all columns.")
         List<ChartColumn> columns,
-    @JsonPropertyDescription("How values are written.") @Nullable ValueFormat format,
-    @Default("false") @JsonPropertyDescription("Stack the series (Area, Bar, TimeSeries).")
+    @JsonPropertyDescription("Display format of the chart's values.") @Nullable ValueFormat format,
+    @Default("false")
+        @JsonPropertyDescription("Whether to stack the series (Area, Bar, TimeSeries).")
         boolean stacked,
-    @Default("false") @JsonPropertyDescription("Draw bars from left to right.") boolean horizontal,
+    @Default("false") @JsonPropertyDescription("Whether bars are horizontal.") boolean horizontal,
     @Min(1)
         @Max(100000)
         @JsonPropertyDescription(
-            "Show only the first so many values of `x` (Bar, Line, Area, TimeSeries,"
-                + " HeatMap, PivotTable), slices (Pie) or rows (other types); the chart reports"
-                + " what it omits.")
+            "Maximum number of `x` values (Bar, Line, Area, TimeSeries, HeatMap, "
+                + "PivotTable), slices (Pie) or rows (other types) to show. The chart "
+                + "indicates when data is omitted.")
         @Nullable Integer limit,
     @JsonPropertyDescription(
-            "Marks at or beyond it are drawn in the exception colour, along x (Histogram) or y.")
+            "Marks at or above this value are highlighted in the warning color. Applies"
+                + " to `x` for a Histogram and to `y` otherwise.")
         @Nullable Double threshold,
-    @JsonPropertyDescription("What clicking a mark does; nothing when absent.")
+    @JsonPropertyDescription(
+            "The dashboard filter to set when a user clicks a mark. If omitted, clicks have no "
+                + "effect.")
         @Nullable CrossFilter crossFilter,
-    @Size(max = 30) @JsonPropertyDescription("Names of filters that do not narrow this chart.")
+    @Size(max = 30)
+        @JsonPropertyDescription("Names of dashboard filters that do not apply to this chart.")
         List<@Size(min = 1, max = Patterns.PART_NAME_MAX) String> ignoreFilters,
-    @Size(min = 1, max = 10000) @JsonPropertyDescription("Markdown that is shown (Text).")
+    @Size(min = 1, max = 10000) @JsonPropertyDescription("Markdown content of a Text chart.")
         @Nullable String text,
     @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Name of the tab that it stands on; the first when absent.")
+        @JsonPropertyDescription("Name of the tab that shows the chart. Defaults to the first tab.")
         @Nullable String tab) {
 
   public Chart {

@@ -7,15 +7,15 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** What clicking a mark of a chart does: it sets a filter of the dashboard. */
+/** Makes a click on a chart's mark set a filter of the dashboard. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CrossFilter(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Name of the filter that is set.")
+        @JsonPropertyDescription("Name of the dashboard filter to set.")
         String filter,
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("Column of the chart's result whose value is taken.")
+        @JsonPropertyDescription("Column of the chart's result that provides the filter value.")
         String field) {}

@@ -13,7 +13,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a dashboard shows. */
+/** The desired state of a Dashboard. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
@@ -30,56 +30,62 @@ import org.jspecify.annotations.Nullable;
     value =
         "self.charts.all(c, !has(c.query) || (has(self.queries) && self.queries.exists(q, q.name =="
             + " c.query)))",
-    message = "a chart names a query that is not among queries")
+    message = "a chart references a query that is not defined in queries")
 @ValidationRule(
     value = "!has(self.layout) || self.layout.all(l, self.charts.exists(c, c.name == l.chart))",
-    message = "layout names a chart that is not among charts")
+    message = "layout references a chart that is not defined in charts")
 @ValidationRule(
     value =
         "self.charts.all(c, !has(c.crossFilter) || (has(self.filters) && self.filters.exists(f,"
             + " f.name == c.crossFilter.filter)))",
-    message = "a cross-filter names a filter that is not among filters")
+    message = "a cross-filter references a filter that is not defined in filters")
 @ValidationRule(
     value =
         "self.charts.all(c, !has(c.ignoreFilters) || c.ignoreFilters.all(i, has(self.filters) &&"
             + " self.filters.exists(f, f.name == i)))",
-    message = "ignoreFilters names a filter that is not among filters")
+    message = "ignoreFilters references a filter that is not defined in filters")
 public record DashboardSpec(
-    @Required @JsonPropertyDescription("The Warehouse whose tables are read.")
+    @Required @JsonPropertyDescription("The Warehouse whose tables the dashboard queries.")
         ObjectRef warehouseRef,
     @JsonPropertyDescription(
-            "The ComputeCluster that runs the queries; the warehouse's default when absent.")
+            "The ComputeCluster that runs the queries. Defaults to the warehouse's "
+                + "default cluster.")
         @Nullable ObjectRef computeClusterRef,
-    @Required @Size(min = 1, max = Patterns.TITLE_MAX) @JsonPropertyDescription("Heading.")
+    @Required
+        @Size(min = 1, max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Title of the dashboard.")
         String title,
-    @Size(max = 10000) @JsonPropertyDescription("What it is for, as Markdown.")
+    @Size(max = 10000) @JsonPropertyDescription("Description of the dashboard, in Markdown.")
         @Nullable String description,
     @Size(max = Patterns.TITLE_MAX)
-        @JsonPropertyDescription("Folder in which the web app lists it; nested by `/`.")
+        @JsonPropertyDescription(
+            "Folder in which the web app lists the dashboard. Use `/` for nested folders.")
         @Nullable String folder,
     @Default("default")
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("SQL namespace in which unqualified names are looked up.")
+        @JsonPropertyDescription("SQL namespace used to resolve unqualified table names.")
         String namespace,
-    @JsonPropertyDescription("When an open dashboard asks again.") Refresh refresh,
-    @Size(max = 100) @JsonPropertyDescription("Queries that charts share.")
+    @JsonPropertyDescription("Automatic refresh of an open dashboard.") Refresh refresh,
+    @Size(max = 100) @JsonPropertyDescription("Named queries that several charts can share.")
         List<NamedQuery> queries,
-    @Required @Size(min = 1, max = 100) @JsonPropertyDescription("What is shown.")
+    @Required @Size(min = 1, max = 100) @JsonPropertyDescription("Charts of the dashboard.")
         List<Chart> charts,
-    @Size(max = 30) @JsonPropertyDescription("Controls above the charts.") List<Filter> filters,
+    @Size(max = 30) @JsonPropertyDescription("Filter controls shown above the charts.")
+        List<Filter> filters,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "Where the charts stand; a chart that is not named follows below, half as wide as the"
-                + " page.")
+            "Position and size of the charts. Charts that are not listed are placed "
+                + "below, at half the page width.")
         List<LayoutItem> layout,
     @Size(max = 20)
-        @JsonPropertyDescription("Tabs, from left to right; without them there is one page.")
+        @JsonPropertyDescription(
+            "Tabs, from left to right. Without tabs, the dashboard is a single page.")
         List<Tab> tabs,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "Roles that may see it, and change it with `Update`. When absent, everybody sees it and"
-                + " only its owner and administrators change it. Rows are always those that the"
-                + " reader may see.")
+            "Roles that may view the dashboard, or edit it with `Update`. If omitted, "
+                + "all users may view it and only its owner and administrators may edit it. "
+                + "Viewers always see only the rows that their own privileges allow.")
         List<ContentGrant> grants) {
 
   public DashboardSpec {

@@ -8,16 +8,19 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a dashboard. */
+/** The observed state of a Dashboard. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record DashboardStatus(
-    @JsonPropertyDescription("`Ready`, `Accepted`, `ResolvedRefs`.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("How many charts it shows.") @Nullable Integer charts,
-    @JsonPropertyDescription("How many queries it runs.") @Nullable Integer queries,
-    @JsonPropertyDescription("Where it is seen.") @Nullable String url,
-    @JsonPropertyDescription("The last failure of one of its queries.") @Nullable String lastError)
+    @JsonPropertyDescription("Number of charts.") @Nullable Integer charts,
+    @JsonPropertyDescription("Number of queries, including inline queries.")
+        @Nullable Integer queries,
+    @JsonPropertyDescription("URL of the dashboard in the web app.") @Nullable String url,
+    @JsonPropertyDescription("Message of the most recent error, such as an invalid query.")
+        @Nullable String lastError)
     implements WeirStatus {
 
   public DashboardStatus {

@@ -12,25 +12,34 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A control of a dashboard that narrows the tables which its queries read. */
+/** A dashboard control that filters the tables that the dashboard's queries read. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Filter(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Unique among the filters of the dashboard.")
+        @JsonPropertyDescription("Name of the filter, unique within the dashboard.")
         String name,
-    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Label; the name when absent.")
+    @Size(max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Label of the filter. Defaults to the name.")
         @Nullable String title,
-    @Required @JsonPropertyDescription("What a reader chooses.") FilterType type,
+    @Required
+        @JsonPropertyDescription(
+            "Type of control: a list of values (Values), a numeric range (Range) or a date "
+                + "range (DateRange).")
+        FilterType type,
     @Required
         @Size(min = 1, max = 20)
         @JsonPropertyDescription(
-            "Columns that it restricts. The choices offered are those of the first.")
+            "Table columns that the filter applies to. The selectable values come from "
+                + "the first column.")
         List<FilterTarget> targets,
-    @JsonProperty("default") @JsonPropertyDescription("What it is set to at first; absent: all.")
+    @JsonProperty("default")
+        @JsonPropertyDescription(
+            "Initial selection. If omitted, the filter initially matches all rows.")
         @Nullable FilterDefault initial,
-    @JsonPropertyDescription("How its values are written.") @Nullable ValueFormat format) {
+    @JsonPropertyDescription("Display format of the filter's values.")
+        @Nullable ValueFormat format) {
 
   public Filter {
     targets = Copies.of(targets);

@@ -7,18 +7,20 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a filter is set to when the dashboard is opened. Text, converted to the column's type. */
+/** The initial selection of a filter. Values are strings, which are cast to the column's type. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FilterDefault(
-    @Size(max = 1000) @JsonPropertyDescription("Chosen values; none means all (Values).")
+    @Size(max = 1000)
+        @JsonPropertyDescription(
+            "Initially selected values of a Values filter. An empty list selects all values.")
         List<String> values,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "Lowest value or first day, included; absent: no bound. A day may move with the"
-                + " calendar: `today-6d`, `month`, `month-1m`, `year`.")
+            "Inclusive lower bound or first day; unbounded if omitted. A day can be "
+                + "relative, such as `today-6d`, `month`, `month-1m` or `year`.")
         @Nullable String min,
     @Size(max = 100)
-        @JsonPropertyDescription("Highest value or last day, included; absent: no bound.")
+        @JsonPropertyDescription("Inclusive upper bound or last day; unbounded if omitted.")
         @Nullable String max) {
 
   public FilterDefault {

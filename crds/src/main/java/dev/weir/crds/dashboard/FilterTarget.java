@@ -6,12 +6,15 @@ import dev.weir.crds.Patterns;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** A column that a filter restricts, in every query that reads its table. */
+/** A column that a filter applies to, in every query that reads its table. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FilterTarget(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("`table` in the dashboard's namespace, or `namespace.table`.")
+        @JsonPropertyDescription(
+            "Table name: `namespace.table`, or `table` in the dashboard's SQL namespace.")
         String table,
-    @Required @Size(min = 1, max = Patterns.IDENTIFIER_MAX) @JsonPropertyDescription("Its column.")
+    @Required
+        @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
+        @JsonPropertyDescription("Name of the column to filter on.")
         String column) {}

@@ -2,15 +2,15 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a reader chooses in a filter. */
+/** The type of a filter control. */
 public enum FilterType {
-  /** Any number of values out of those that the column has. */
+  /** Any number of the column's distinct values. */
   @JsonProperty("Values")
   VALUES,
-  /** A lowest and a highest number, both included. */
+  /** An inclusive range of numbers. */
   @JsonProperty("Range")
   RANGE,
-  /** A first and a last day, both included. */
+  /** An inclusive range of days. */
   @JsonProperty("DateRange")
   DATE_RANGE
 }

@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The REST API of one warehouse, as JSON. Thread-safe. */
+/** A JSON client for the REST API of one warehouse. Thread-safe. */
 public final class WeirApi implements AutoCloseable {
-  /** Bytes of one answer. */
+  /** Maximum size of a response body. */
   public static final long ANSWER_BYTES_MAX = 64_000_000;
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -39,18 +39,20 @@ public final class WeirApi implements AutoCloseable {
   private final HttpClient client;
 
   /**
-   * @param base {@code http://127.0.0.1:7400}, without a path
-   * @param token asked for at each request, so that it can be exchanged; never logged
-   * @param timeout of one request
+   * Creates a client.
+   *
+   * @param base the base URL without a path, such as {@code http://127.0.0.1:7400}
+   * @param token called for each request, so that the token can be rotated; never logged
+   * @param timeout the timeout per request
    */
   public WeirApi(URI base, Supplier<String> token, Duration timeout) {
     this(base, token, timeout, null);
   }
 
   /**
-   * The same over TLS of one's own.
+   * Creates a client with custom TLS settings.
    *
-   * @param tls whom to believe, and what to show; null: what the JVM does
+   * @param tls the trusted CAs and client certificate; null for the JVM's defaults
    */
   public WeirApi(URI base, Supplier<String> token, Duration timeout, @Nullable SSLContext tls) {
     this.base = base;
@@ -60,36 +62,32 @@ public final class WeirApi implements AutoCloseable {
     this.client = (tls == null ? builder : builder.sslContext(tls)).build();
   }
 
-  /** What is at {@code path}; empty when nothing is. */
+  /** Sends a GET request and returns the response body, or empty for status 404. */
   public Optional<JsonNode> find(String path) {
     HttpResponse<String> answer = send("GET", path, null);
     return answer.statusCode() == 404 ? Optional.empty() : Optional.of(read(answer));
   }
 
   /**
-   * What is at {@code path}.
+   * Sends a GET request and returns the response body.
    *
-   * @throws WeirException the failure that the server answers with; UNAVAILABLE when none answers
+   * @throws WeirException the error that the server returned, or UNAVAILABLE if it does not respond
    */
   public JsonNode get(String path) {
     return read(send("GET", path, null));
   }
 
-  /** Puts {@code body} there; the answer. Fails as {@link #get}. */
+  /** Sends a PUT request and returns the response body. Fails like {@link #get}. */
   public JsonNode put(String path, JsonNode body) {
     return read(send("PUT", path, body));
   }
 
-  /** Posts {@code body}; the answer. Fails as {@link #get}. */
+  /** Sends a POST request and returns the response body. Fails like {@link #get}. */
   public JsonNode post(String path, JsonNode body) {
     return read(send("POST", path, body));
   }
 
-  /**
-   * Posts a file; the answer. Fails as {@link #get}.
-   *
-   * @param file sent as it is
-   */
+  /** Posts the raw content of a file and returns the response body. Fails like {@link #get}. */
   public JsonNode upload(String path, Path file) {
     try {
       return read(
@@ -102,13 +100,13 @@ public final class WeirApi implements AutoCloseable {
     } catch (FileNotFoundException e) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          "There is no file " + file + ".",
-          "Check load in the Table.",
+          "The file " + file + " does not exist.",
+          "Check spec.load of the Table.",
           e);
     }
   }
 
-  /** Deletes what is there; false when nothing was. Fails as {@link #get}. */
+  /** Sends a DELETE request and returns false for status 404. Fails like {@link #get}. */
   public boolean delete(String path) {
     HttpResponse<String> answer = send("DELETE", path, null);
     if (answer.statusCode() == 404) {
@@ -118,12 +116,12 @@ public final class WeirApi implements AutoCloseable {
     return true;
   }
 
-  /** One step of a path with everything escaped that would end it. */
+  /** Percent-encodes a URL path segment. */
   public static String step(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** An empty object to fill as a body. */
+  /** Returns an empty JSON object for building a request body. */
   public static ObjectNode object() {
     return JSON.createObjectNode();
   }
@@ -158,8 +156,8 @@ public final class WeirApi implements AutoCloseable {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          call + ": " + base + " does not answer: " + e.getMessage(),
-          "see whether the warehouse runs; this is tried again",
+          call + ": " + base + " does not respond: " + e.getMessage(),
+          "check that the warehouse is running; the request will be retried",
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -176,11 +174,11 @@ public final class WeirApi implements AutoCloseable {
     String call = answer.request().method() + " " + answer.request().uri().getPath();
     throw new WeirException(
         codeOf(error.path("code").asText(""), answer.statusCode()),
-        error.path("message").asText(call + " answered " + answer.statusCode()),
+        error.path("message").asText(call + " returned HTTP " + answer.statusCode()),
         error.path("hint").isTextual() ? error.path("hint").textValue() : null);
   }
 
-  /** The failure that an answer tells of. */
+  /** Converts the error object of a response to an exception. */
   public static WeirException failure(JsonNode error) {
     return new WeirException(
         codeOf(error.path("code").asText(""), HTTP_INTERNAL),
@@ -193,12 +191,13 @@ public final class WeirApi implements AutoCloseable {
       return answer.body().isBlank() ? MissingNode.getInstance() : JSON.readTree(answer.body());
     } catch (JsonProcessingException e) {
       if (answer.statusCode() / 100 != 2) {
-        return MissingNode.getInstance(); // a proxy's page; the status says enough
+        return MissingNode
+            .getInstance(); // Probably a proxy's error page; the status code suffices.
       }
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          answer.request().uri().getPath() + " did not answer with JSON",
-          "see whether something else listens there",
+          answer.request().uri().getPath() + " did not return JSON",
+          "check whether another service is listening at this address",
           e);
     }
   }

@@ -8,7 +8,10 @@ import dev.weir.crds.report.ReportStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies reports: the web app checks and stores them, and workers send them. */
+/**
+ * Applies Report resources through the web service, which validates and stores them. Workers send
+ * the reports.
+ */
 final class ReportKind implements ContentKind<Report, ReportStatus> {
   private static final String COLLECTION = "/api/v1/reports";
 
@@ -31,7 +34,7 @@ final class ReportKind implements ContentKind<Report, ReportStatus> {
                 status.hasNonNull("sent") ? status.path("sent").asLong() : null,
                 null),
             resource.getSpec().suspend()
-                ? "suspended: nothing is sent"
+                ? "the report is suspended and is not sent"
                 : recipients(resource.getSpec().recipients().size()))
         .with(LastRun.of(status, !resource.getSpec().suspend()));
   }
@@ -72,6 +75,6 @@ final class ReportKind implements ContentKind<Report, ReportStatus> {
   public String delete(WeirApi api, Report resource) {
     return WebContent.delete(api, COLLECTION, resource)
         ? resource.label() + " deleted"
-        : resource.label() + " was not there";
+        : resource.label() + " did not exist";
   }
 }

@@ -4,10 +4,10 @@ import dev.weir.crds.WeirResource;
 import dev.weir.crds.kind.Kind;
 import java.util.Optional;
 
-/** Finds the resources that another one names: in the API server, or in the laptop's store. */
+/** Looks up referenced resources in the API server or, in standalone mode, in the local store. */
 @FunctionalInterface
 public interface ResourceLookup {
 
-  /** The resource as it is stored, with its status. */
+  /** Returns the stored resource, including its status. */
   Optional<? extends WeirResource<?, ?>> find(Kind kind, String namespace, String name);
 }

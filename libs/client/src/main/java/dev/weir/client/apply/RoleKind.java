@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Applies roles: the whole role is put, and only when it is another one. */
+/**
+ * Applies WarehouseRole resources. Replaces the whole role, and only if it differs from the stored
+ * role.
+ */
 final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> {
 
   @Override
@@ -40,7 +43,7 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
         members + " members, " + grants + " grants");
   }
 
-  /** The body of the request: members and objects sorted, as their order means nothing. Pure. */
+  /** Builds the request body. Members and grants are sorted, because their order is irrelevant. */
   static ObjectNode desired(WarehouseRoleSpec spec) {
     ObjectNode role = WeirApi.object();
     spec.members().stream().sorted().distinct().forEach(role.withArray("members")::add);
@@ -63,7 +66,7 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
     return role;
   }
 
-  /** What is stored, in the form of {@link #desired}. */
+  /** Converts a stored role to the form of {@link #desired}, for comparison. */
   private static ObjectNode normalised(JsonNode stored) {
     ObjectNode role = WeirApi.object();
     ArrayNode members = role.withArray("members");
@@ -114,7 +117,7 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
   public String delete(WeirApi api, WarehouseRole resource) {
     return api.delete(path(resource))
         ? "role " + name(resource) + " was deleted; its members have lost its privileges"
-        : "role " + name(resource) + " was not there";
+        : "role " + name(resource) + " did not exist";
   }
 
   private static String path(WarehouseRole resource) {

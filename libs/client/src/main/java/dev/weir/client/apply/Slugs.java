@@ -3,12 +3,12 @@ package dev.weir.client.apply;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 
-/** Names of dashboards and notebooks in paths. */
+/** Derives the slugs that identify dashboards, notebooks and reports in URL paths. */
 public final class Slugs {
 
   private Slugs() {}
 
-  /** {@code NAME}, or {@code NAMESPACE~NAME} outside of the default namespace. */
+  /** Returns {@code NAME} in the default namespace, and {@code NAMESPACE~NAME} in any other. */
   public static String of(WeirResource<?, ?> resource) {
     String namespace = resource.namespaceOrDefault();
     String name = resource.getMetadata().getName();

@@ -7,7 +7,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
 
-/** Runs statements that define things through {@code /api/v1/queries}. Thread-safe. */
+/** Runs DDL statements through {@code /api/v1/queries}. Thread-safe. */
 final class SqlStatements {
   private static final long FIRST_PAUSE_MILLIS = 5;
   private static final long LAST_PAUSE_MILLIS = 500;
@@ -16,22 +16,22 @@ final class SqlStatements {
   private SqlStatements() {}
 
   /**
-   * Runs {@code sql} to its end.
+   * Runs {@code sql} to completion.
    *
-   * @throws WeirException its failure; DEADLINE_EXCEEDED when it takes too long
+   * @throws WeirException the statement's failure, or DEADLINE_EXCEEDED if it times out
    */
   static void run(WeirApi api, String sql) {
     String unused = finish(api, sql);
   }
 
-  /** The first row that {@code sql} answers. Fails as {@link #run}. */
+  /** Runs {@code sql} and returns the first row of its result. Fails like {@link #run}. */
   static JsonNode ask(WeirApi api, String sql) {
     return api.get("/api/v1/queries/" + WeirApi.step(finish(api, sql)) + "/rows?limit=1")
         .path("rows")
         .path(0);
   }
 
-  /** The id of the statement when it has succeeded. */
+  /** Submits the statement, polls until it has succeeded, and returns its query ID. */
   private static String finish(WeirApi api, String sql) {
     ObjectNode body = WeirApi.object();
     body.put("sql", sql).put("cache", false).put("timeoutMillis", LIMIT.toMillis());
@@ -41,7 +41,9 @@ final class SqlStatements {
     while (!isFinal(status)) {
       if (System.nanoTime() > giveUp) {
         throw new WeirException(
-            ErrorCode.DEADLINE_EXCEEDED, "not done after " + LIMIT + ": " + sql, null);
+            ErrorCode.DEADLINE_EXCEEDED,
+            "the statement did not finish within " + LIMIT + ": " + sql,
+            null);
       }
       sleep(pause);
       pause = Math.min(LAST_PAUSE_MILLIS, pause * 2);

@@ -21,16 +21,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the files that a Table names while it is empty, and says in its status how far it is.
- * Thread-safe.
+ * Loads the files in a Table's {@code spec.load} into the empty table, and reports progress in its
+ * status. Thread-safe.
  */
 public final class TableFiller {
   private final LoadFiles sources;
   private final TableUpload upload;
 
   /**
-   * @param sources brings the files here
-   * @param api of the warehouse, with an administrator's token
+   * Creates a loader.
+   *
+   * @param sources fetches the files to the local disk
+   * @param api client of the warehouse, with an administrator's token
    */
   public TableFiller(LoadFiles sources, WeirApi api) {
     this.sources = sources;
@@ -38,14 +40,13 @@ public final class TableFiller {
   }
 
   /**
-   * Loads what is pending, one file after the other.
+   * Loads the pending files in order.
    *
-   * @param table whose status is replaced by that of the last file
-   * @param applied the table as it was just made true
-   * @param resourceFile the file that holds the resource; null when there was none
-   * @param interim told of progress
-   * @return the status after the last file, or after the first that failed ({@link
-   *     Reason#LOAD_FAILED})
+   * @param table the resource; its status is replaced after the last file is loaded
+   * @param applied the result of applying the table
+   * @param resourceFile the file that defines the resource; null if there is none
+   * @param interim receives status updates with the progress
+   * @return the status after the last file, or after the first failure ({@link Reason#LOAD_FAILED})
    */
   public Applied fill(
       Table table,

@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Applies tables by SQL, after a look at what the catalog has. */
+/**
+ * Applies Table resources by comparing them with the catalog and running SQL statements for the
+ * differences.
+ */
 final class TableKind implements ContentKind<Table, TableStatus> {
-  /**
-   * What a property of the table starts with that says of a load that it happened; its id follows.
-   */
+  /** Prefix of the table properties that record completed loads. The load ID follows the prefix. */
   private static final String LOADED = "weir.loaded.";
 
   @Override
@@ -38,7 +39,7 @@ final class TableKind implements ContentKind<Table, TableStatus> {
     boolean changed = stored == null || !plan.statements().isEmpty();
     JsonNode now = changed ? api.get(path) : stored;
     if (changed) {
-      // What names columns by their ids can only be set once they are there.
+      // Settings that refer to column IDs can be set only after the columns exist.
       for (String statement : TablePlan.of(resource, now).statements()) {
         SqlStatements.run(api, statement);
       }
@@ -47,7 +48,7 @@ final class TableKind implements ContentKind<Table, TableStatus> {
     int toLoad = TableLoads.pending(resource.getSpec(), facts).size();
     return toLoad == 0
         ? counted(facts)
-        : new Outcome<>(facts, null, Reason.LOADING, toLoad + " files are to be loaded");
+        : new Outcome<>(facts, null, Reason.LOADING, toLoad + " files remain to be loaded");
   }
 
   @Override
@@ -59,7 +60,7 @@ final class TableKind implements ContentKind<Table, TableStatus> {
         : refused(resource, stored, plan);
   }
 
-  /** The current counts of a table that was applied; changes nothing. */
+  /** Returns the current row, byte and file counts of an applied table, without changing it. */
   static Outcome<TableStatus> count(WeirApi api, Table resource) {
     return counted(facts(resource, api.get(path(resource))));
   }
@@ -114,7 +115,10 @@ final class TableKind implements ContentKind<Table, TableStatus> {
     return stored == null ? warnings : TableLoads.warningsOf(warnings, loaded(stored));
   }
 
-  /** The table itself remembers its loads: a status may be older than what it is about. */
+  /**
+   * Reads the completed loads from the table's properties, because the resource status may be
+   * stale.
+   */
   private static List<String> loaded(JsonNode stored) {
     return stored.path("properties").properties().stream()
         .map(Map.Entry::getKey)

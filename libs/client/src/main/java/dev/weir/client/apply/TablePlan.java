@@ -23,15 +23,18 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that turn a table into what is wanted. Pure. Only what loses no data is planned.
+ * The statements that bring a table in line with its spec. Only changes that lose no data are
+ * planned, and planning has no side effects.
  *
- * @param statements in order; empty when nothing is to be done
- * @param problems why it cannot be done; then there are no statements
+ * @param statements the statements in execution order; empty if the table is up to date
+ * @param problems reasons why the change is rejected; if there are any, there are no statements
  */
 record TablePlan(List<String> statements, List<String> problems) {
 
   /**
-   * @param stored the table's description of the catalog; null when there is none
+   * Plans the changes for a table.
+   *
+   * @param stored the catalog's description of the table; null if the table does not exist
    */
   static TablePlan of(Table table, @Nullable JsonNode stored) {
     Optional<String> moved = moved(table);
@@ -41,13 +44,14 @@ record TablePlan(List<String> statements, List<String> problems) {
     return stored == null ? create(table) : change(table, stored);
   }
 
-  /** {@code namespace.table}, as the status has it. */
+  /** Returns {@code namespace.table}, as reported in the status. */
   static String fullName(Table table) {
     return table.getSpec().namespace() + "." + name(table);
   }
 
   /**
-   * The API server refuses that by a rule of the schema; where there is none, it is refused here.
+   * Returns a problem if the table's name or namespace changed. On Kubernetes a CEL rule rejects
+   * this first; this check covers standalone mode.
    */
   private static Optional<String> moved(Table table) {
     TableStatus before = table.getStatus();
@@ -55,20 +59,20 @@ record TablePlan(List<String> statements, List<String> problems) {
     return old == null || old.equals(fullName(table))
         ? Optional.empty()
         : Optional.of(
-            "the table is "
+            "table "
                 + old
-                + " and cannot become "
+                + " cannot be renamed to "
                 + fullName(table)
-                + ", its data would stay behind: put namespace and tableName back, or make another"
-                + " Table");
+                + ", because its data would not be moved: restore namespace and tableName, or"
+                + " create another Table");
   }
 
-  /** {@code "namespace"."table"}. */
+  /** Returns {@code "namespace"."table"}. */
   static String quotedName(Table table) {
     return SqlText.name(table.getSpec().namespace()) + "." + SqlText.name(name(table));
   }
 
-  /** The table without its namespace. */
+  /** Returns the table name without its namespace. */
   static String name(Table table) {
     String name = table.getSpec().tableName();
     return name == null ? table.getMetadata().getName() : name;
@@ -106,7 +110,7 @@ record TablePlan(List<String> statements, List<String> problems) {
     List<String> statements = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     if (!stored.path("kind").asText("TABLE").equals("TABLE")) {
-      return new TablePlan(List.of(), List.of("a view has that name; drop or rename it"));
+      return new TablePlan(List.of(), List.of("a view with this name exists; drop or rename it"));
     }
     Map<String, JsonNode> present = new HashMap<>();
     stored
@@ -126,8 +130,8 @@ record TablePlan(List<String> statements, List<String> problems) {
       problems.add(
           "column "
               + name
-              + " is in the table and not in the specification; dropping it would lose its data:"
-              + " ALTER TABLE … DROP COLUMN by hand, or put it back");
+              + " is in the table but not in the spec, and dropping it would lose its data: "
+              + "run ALTER TABLE … DROP COLUMN manually, or add it back to the spec");
     }
     checkKeyAndOrder(spec, stored, problems);
     set(table, TableSettings.changed(spec, stored)).ifPresent(statements::add);
@@ -136,7 +140,10 @@ record TablePlan(List<String> statements, List<String> problems) {
         : new TablePlan(List.of(), problems);
   }
 
-  /** The statement that leaves a table to people when its resource goes; none when it has it. */
+  /**
+   * Returns the statement that marks a table as unmanaged when its resource is deleted, or empty if
+   * it is already unmanaged.
+   */
   static Optional<String> release(Table table, JsonNode stored) {
     return set(table, TableSettings.released(stored));
   }
@@ -151,14 +158,19 @@ record TablePlan(List<String> statements, List<String> problems) {
       Table table, Column column, List<String> statements, List<String> problems) {
     if (isRequired(table.getSpec(), column)) {
       problems.add(
-          "column " + column.name() + " is new and not nullable; the rows that are there lack it");
+          "new column "
+              + column.name()
+              + " must be nullable, because existing rows have no value for it");
     } else {
       statements.add(
           "ALTER TABLE " + quotedName(table) + " ADD COLUMN " + definition(column, false));
     }
   }
 
-  /** A comment that the specification does not have may be somebody else's. */
+  /**
+   * Returns the statement that updates a column's comment. If the spec has no comment, the existing
+   * comment is kept, since a user may have written it.
+   */
   private static Optional<String> comment(Table table, Column wanted, JsonNode there) {
     String doc = wanted.doc();
     return doc == null || doc.equals(there.path("doc").asText(null))
@@ -180,14 +192,17 @@ record TablePlan(List<String> statements, List<String> problems) {
               + wanted.name()
               + " is "
               + type
-              + " and cannot become "
+              + " and cannot be changed to "
               + wanted.type()
-              + "; add a column of another name");
+              + "; add a column with another name");
     }
     if (there.path("nullable").asBoolean() == required) {
-      String is = required ? " may lack values" : " is NOT NULL";
+      String is = required ? " is nullable" : " is NOT NULL";
       return Optional.of(
-          "column " + wanted.name() + is + " in the table, which cannot be changed yet");
+          "column "
+              + wanted.name()
+              + is
+              + " in the table, and changing nullability is not supported yet");
     }
     return Optional.empty();
   }
@@ -198,8 +213,7 @@ record TablePlan(List<String> statements, List<String> problems) {
       problems.add(
           "the primary key is ("
               + String.join(", ", key)
-              + ") and cannot be changed; make a new"
-              + " table and copy the rows");
+              + ") and cannot be changed; create a new table and copy the rows");
     }
     List<String> order = stored.path("sortOrder").valueStream().map(JsonNode::asText).toList();
     List<String> wanted =
@@ -216,7 +230,7 @@ record TablePlan(List<String> statements, List<String> problems) {
       problems.add(
           "the table is partitioned by ("
               + partitions
-              + "), which cannot be changed yet; make a new table and copy the rows");
+              + "), which cannot be changed yet; create a new table and copy the rows");
     }
     if (!wanted.isEmpty() && stored.has("sortOrder") && !lower(order).equals(lower(wanted))) {
       problems.add(
@@ -236,7 +250,9 @@ record TablePlan(List<String> statements, List<String> problems) {
         + (column.doc() == null ? "" : " COMMENT " + SqlText.string(column.doc()));
   }
 
-  /** {@code day(at), bucket(16, id)}, as SQL and the catalog write it. */
+  /**
+   * Formats the partitioning as SQL and the catalog do, such as {@code day(at), bucket(16, id)}.
+   */
   private static String partitioning(TableSpec spec, UnaryOperator<String> name) {
     return spec.partitioning().stream()
         .map(

@@ -9,23 +9,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting of a table that may change while it has rows; files that are there stay as they are.
- * Pure.
+ * A table setting that can be changed on a non-empty table. A change does not affect existing data
+ * files.
  *
- * @param option as SQL calls it, quoted where that is needed
- * @param property of Iceberg; null for the description, which the catalog answers by itself
- * @param value wanted
+ * @param option the option name in SQL, quoted if necessary
+ * @param property the Iceberg table property; null for the description, which the catalog reports
+ *     separately
+ * @param value the desired value
  */
 record TableSettings(String option, @Nullable String property, String value) {
   private static final long DAY_MILLIS = 86_400_000L;
 
   /**
-   * Says that the table follows a resource, and whose descriptions the resource has: ids of
-   * columns, 0 for the table. The web app lets nobody edit those, since they would be put back.
+   * Table property that marks a table as managed by a resource. It also lists the descriptions that
+   * the resource sets, as column IDs with 0 for the table. The web app makes those descriptions
+   * read-only, because reconciliation would overwrite edits.
    */
   private static final String MANAGED = "weir.managed";
 
-  /** Those of the WITH clause of a new table. */
+  /** Returns the settings for the WITH clause of a new table. */
   static List<TableSettings> of(TableSpec spec) {
     return List.of(
         new TableSettings(
@@ -44,7 +46,10 @@ record TableSettings(String option, @Nullable String property, String value) {
     return new TableSettings(SqlText.string(property), property, value);
   }
 
-  /** Those that {@code stored} has otherwise. A description that is not wanted may be another's. */
+  /**
+   * Returns the settings that differ from {@code stored}. If the spec has no description, the
+   * existing one is kept, since a user may have written it.
+   */
   static List<TableSettings> changed(TableSpec spec, JsonNode stored) {
     List<TableSettings> changed =
         of(spec).stream()
@@ -58,7 +63,7 @@ record TableSettings(String option, @Nullable String property, String value) {
     if (description != null && !description.equals(stored.path("doc").asText(null))) {
       changed.add(new TableSettings("comment", null, description));
     }
-    // A Warehouse of an older version has no such property.
+    // A Warehouse of an older version does not support this property.
     if (stored.has("docManaged")) {
       String managed = managed(spec, stored);
       if (!managed.equals(managed(stored))) {
@@ -68,7 +73,10 @@ record TableSettings(String option, @Nullable String property, String value) {
     return changed;
   }
 
-  /** What lets people edit the descriptions of a table whose resource goes; none when they may. */
+  /**
+   * Returns the setting that makes descriptions editable again after the resource is deleted; empty
+   * if they already are.
+   */
   static List<TableSettings> released(JsonNode stored) {
     return managed(stored).isEmpty() ? List.of() : List.of(passedOn(MANAGED, ""));
   }
@@ -95,7 +103,7 @@ record TableSettings(String option, @Nullable String property, String value) {
     return Stream.concat(ofTable, ofColumns).collect(Collectors.joining(","));
   }
 
-  /** {@code (option = 'value', …)}. */
+  /** Formats settings as {@code (option = 'value', …)}. */
   static String text(List<TableSettings> settings) {
     return settings.stream()
         .map(setting -> setting.option() + " = " + SqlText.string(setting.value()))

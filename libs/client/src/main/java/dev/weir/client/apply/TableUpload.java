@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Loads a file through the REST door, as {@code ./weir load} does, or an object of the warehouse's
- * store by COPY, and follows it to its end. Thread-safe.
+ * Loads data into a table and waits for the load to finish. A file is uploaded through the REST
+ * API, as {@code ./weir load} does; an object in the warehouse's object store is loaded with COPY.
+ * Thread-safe.
  */
 final class TableUpload {
   private static final long POLL_MILLIS = 100;
@@ -43,7 +44,7 @@ final class TableUpload {
         progress);
   }
 
-  /** Loads an object of the store; as {@link #load}. */
+  /** Like {@link #load}, for an object in the warehouse's object store. */
   List<String> copy(
       String table, TableLoad load, LoadLocation.BucketObject object, Consumer<JsonNode> progress) {
     ObjectNode body = WeirApi.object();
@@ -82,7 +83,7 @@ final class TableUpload {
     if (!load.columns().isEmpty()) {
       options.put("columns", String.join(",", load.columns()));
     }
-    // Sent twice because nobody heard how it ended, it is loaded once.
+    // The load ID makes the upload idempotent, so it can be retried when the outcome is unknown.
     options.put("loadId", load.source());
     options.putAll(load.options());
     return options.entrySet().stream()

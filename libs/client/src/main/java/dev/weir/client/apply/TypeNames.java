@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** SQL types in the one spelling in which two can be compared. Pure. */
+/** Normalizes SQL type names so that they can be compared. */
 final class TypeNames {
   private static final Map<String, String> ALIASES =
       Map.ofEntries(
@@ -37,8 +37,8 @@ final class TypeNames {
   private TypeNames() {}
 
   /**
-   * {@code int} and {@code INTEGER} give the same, {@code decimal( 12, 2 )} and {@code
-   * NUMERIC(12,2)} too.
+   * Returns the canonical spelling of a type. For example, {@code int} equals {@code INTEGER}, and
+   * {@code decimal( 12, 2 )} equals {@code NUMERIC(12,2)}.
    */
   static String normalise(String type) {
     try {
@@ -70,7 +70,7 @@ final class TypeNames {
     return numbers.isEmpty() || kind.equals("VARCHAR") ? kind : kind + "(" + numbers + ")";
   }
 
-  /** Whether the two mean one type. */
+  /** Returns whether two names denote the same type. */
   static boolean same(String one, String other) {
     return normalise(one).equals(normalise(other));
   }

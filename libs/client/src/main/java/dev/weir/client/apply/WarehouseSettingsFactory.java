@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the settings that are stored in meta from a Warehouse and its ComputeClusters, for the
- * operator and for standalone mode. Pure.
+ * Builds the settings that are stored in meta from a Warehouse and its ComputeClusters. Used by the
+ * operator and in standalone mode.
  */
 public final class WarehouseSettingsFactory {
   /** The default cluster's name while there is no ComputeCluster. */
   private static final String FALLBACK_CLUSTER = "default";
 
-  /** The schema admits numbers of any size; larger values are clamped to these. */
+  /** The schema allows numbers of any size; larger values are clamped to these limits. */
   private static final BigInteger MILLIS_MAX =
       BigInteger.valueOf(Duration.ofDays(3_650).toMillis());
 
@@ -39,7 +39,9 @@ public final class WarehouseSettingsFactory {
   private WarehouseSettingsFactory() {}
 
   /**
-   * @param warehouse null in standalone mode if none was applied
+   * Builds the settings.
+   *
+   * @param warehouse null in standalone mode if no Warehouse was applied
    */
   public static WarehouseSettings of(
       @Nullable Warehouse warehouse, Collection<ComputeCluster> clusters) {
@@ -59,8 +61,8 @@ public final class WarehouseSettingsFactory {
   }
 
   /**
-   * The cluster of statements that name none: the cluster that the Warehouse names, or else the
-   * oldest, so that adding a cluster changes nothing.
+   * Returns the cluster for statements that specify none: the Warehouse's default cluster, or else
+   * the oldest cluster, so that adding a cluster does not change the default.
    */
   private static String defaultCluster(
       @Nullable Warehouse warehouse, Collection<ComputeCluster> clusters) {

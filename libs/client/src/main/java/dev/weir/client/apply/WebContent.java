@@ -7,16 +7,24 @@ import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.yaml.ResourceWriter;
 
-/** Stores what the web app shows, and only when it is not what is stored. */
+/**
+ * Stores dashboards, notebooks and reports in the web service, skipping the write if the stored
+ * copy is up to date.
+ */
 final class WebContent {
-  /** What the web app tells people who would like to edit. */
+  /**
+   * Value of the managed-by annotation, which the web app shows to users who try to edit the
+   * object.
+   */
   private static final String MANAGER = "resource";
 
   private WebContent() {}
 
   /**
-   * @param collection {@code /api/v1/dashboards}
-   * @return the status that the web app gives it
+   * Stores the resource if it changed.
+   *
+   * @param collection the REST collection, such as {@code /api/v1/dashboards}
+   * @return the status that the web service reports for it
    */
   static JsonNode apply(WeirApi api, String collection, WeirResource<?, ?> resource) {
     String path = path(collection, resource);
@@ -27,7 +35,7 @@ final class WebContent {
     return api.put(path, body(resource)).path("resource").path("status");
   }
 
-  /** Fails as {@link #apply} would, and stores nothing. */
+  /** Validates the resource like {@link #apply}, without storing it. */
   static void check(WeirApi api, String collection, WeirResource<?, ?> resource) {
     JsonNode unused = api.post(path(collection, resource) + "/check", body(resource));
   }
@@ -42,10 +50,12 @@ final class WebContent {
     return wanted;
   }
 
-  /** Compared as records, so that neither 15 and 15.0 nor a default that is left out differ. */
+  /**
+   * Compares the specs as records, so that 15 equals 15.0 and an omitted field equals its default.
+   */
   private static boolean isSame(JsonNode stored, WeirResource<?, ?> resource) {
     if (!stored.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)) {
-      return false; // stored by an older version, or by a person in the browser
+      return false; // Stored by an older version, or by a user in the browser.
     }
     return ResourceWriter.fromTree(resource.getClass(), stored)
         .map(there -> resource.getSpec().equals(there.getSpec()))

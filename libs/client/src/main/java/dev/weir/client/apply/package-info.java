@@ -1,6 +1,6 @@
 /**
- * Makes content resources true through the REST API of a warehouse: dereference, validate, build,
- * apply, status. The laptop and the operator call the same classes.
+ * Reconciles content resources through a warehouse's REST API: validate, resolve references, apply,
+ * compute the status. The operator and standalone mode use the same classes.
  */
 @NullMarked
 package dev.weir.client.apply;
