@@ -1,7 +1,9 @@
 /**
- * The custom resources of Weir. A specification or status is a record; its constructor takes null
- * for whatever is left out and puts the default there, so that an accessor returns null only where
- * its type says {@code @Nullable}. Lists and maps are never null and cannot be changed.
+ * Weir's custom resources.
+ *
+ * <p>Specs and statuses are records. Their constructors accept null for omitted fields and
+ * substitute the defaults, so an accessor returns null only if it is annotated {@code @Nullable}.
+ * Lists and maps are unmodifiable and never null.
  */
 @NullMarked
 package dev.weir.crds;

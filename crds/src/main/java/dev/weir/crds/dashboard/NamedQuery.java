@@ -13,10 +13,11 @@ public record NamedQuery(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Unique among the queries of the dashboard.")
+        @JsonPropertyDescription("Name of the query, unique within the dashboard.")
         String name,
     @Required
         @Size(min = 1, max = Patterns.SQL_MAX)
         @JsonPropertyDescription(
-            "One SELECT, plain SQL. Filters need no place in it: they narrow the tables it reads.")
+            "A single SELECT statement. It needs no placeholders for filters, which are"
+                + " applied to the tables that it reads.")
         String sql) {}

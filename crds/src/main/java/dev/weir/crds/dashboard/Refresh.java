@@ -7,14 +7,15 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 
-/** When an open dashboard asks again. */
+/** The automatic refresh of an open dashboard. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Refresh(
     @Default("0")
         @Min(0)
         @Max(86400)
         @JsonPropertyDescription(
-            "Seconds between two rounds; 0: only when a reader asks or a table has a new snapshot.")
+            "Refresh interval in seconds. With 0, the dashboard refreshes only on "
+                + "request or when a table has a new snapshot.")
         Integer everySeconds) {
 
   public Refresh {

@@ -8,14 +8,14 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** A part of a dashboard that is seen by itself. */
+/** A page of a dashboard. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Tab(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Unique among the tabs of the dashboard.")
+        @JsonPropertyDescription("Name of the tab, unique within the dashboard.")
         String name,
     @Size(max = Patterns.TITLE_MAX)
-        @JsonPropertyDescription("What is written on it; the name when absent.")
+        @JsonPropertyDescription("Label of the tab. Defaults to the name.")
         @Nullable String title) {}

@@ -1,4 +1,4 @@
-/** The kind Dashboard. */
+/** The Dashboard custom resource. */
 @NullMarked
 package dev.weir.crds.dashboard;
 

@@ -15,32 +15,35 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The kinds of resource, in the order in which they are applied: first those that others name. */
+/** The resource kinds in the order in which they are applied: referenced kinds come first. */
 public enum Kind {
   WAREHOUSE(
       Warehouse.class,
       false,
-      "A lakehouse: object store, catalog, door for SQL, web app and workers."),
-  COMPUTE_CLUSTER(ComputeCluster.class, false, "Nodes that run queries, as many as there is work."),
-  CONNECTION(Connection.class, true, "An analytics database outside Weir that queries may read."),
+      "A lakehouse: object store, catalog, SQL gateway, web app and workers."),
+  COMPUTE_CLUSTER(
+      ComputeCluster.class,
+      false,
+      "A group of compute nodes that run queries and can scale with the load."),
+  CONNECTION(
+      Connection.class,
+      true,
+      "A connection to an external database whose tables queries can read."),
   TABLE(
       Table.class,
       true,
-      "A table of a warehouse: its columns, its key, how it is stored and for how long."),
+      "A table in a warehouse: its columns, primary key, storage layout and retention."),
   WAREHOUSE_ROLE(
       WarehouseRole.class,
       true,
-      "What its members may do with which tables, which rows they see, and what is masked."),
-  DASHBOARD(
-      Dashboard.class,
-      true,
-      "Charts over the tables of a warehouse, and the filters that narrow them."),
-  NOTEBOOK(Notebook.class, true, "Text, queries and charts that tell a story, from top to bottom."),
+      "A role in a warehouse: its members, privileges, row filters and column masks."),
+  DASHBOARD(Dashboard.class, true, "A set of charts and filters over the tables of a warehouse."),
+  NOTEBOOK(Notebook.class, true, "A document of text, query and chart cells."),
   REPORT(
       Report.class,
       true,
-      "What is sent to whom, and when: by the clock, after a load, or when a figure is out of"
-          + " bounds.");
+      "A dashboard, notebook or query result that is sent on a schedule or after a "
+          + "table changes, optionally only if an alert condition holds.");
 
   private final Class<? extends WeirResource<?, ?>> type;
   private final boolean content;
@@ -52,37 +55,40 @@ public enum Kind {
     this.summary = summary;
   }
 
-  /** The class of its resources. */
+  /** Returns the Java class of this kind's resources. */
   public Class<? extends WeirResource<?, ?>> type() {
     return type;
   }
 
-  /** Whether it lives inside a warehouse, so that the laptop applies it as a cluster does. */
+  /**
+   * Returns whether resources of this kind live inside a warehouse, and are therefore applied the
+   * same way in standalone mode and on Kubernetes.
+   */
   public boolean isContent() {
     return content;
   }
 
-  /** What it is, in one sentence. */
+  /** Returns a one-sentence description of the kind. */
   public String summary() {
     return summary;
   }
 
-  /** As {@code kind:} writes it: {@code ComputeCluster}. */
+  /** Returns the value of the {@code kind} field, such as {@code ComputeCluster}. */
   public String text() {
     return type.getSimpleName();
   }
 
-  /** As a URL writes it: {@code computeclusters}. */
+  /** Returns the plural name used in URLs, such as {@code computeclusters}. */
   public String plural() {
     return CustomResource.getCRDName(type).split("\\.", 2)[0];
   }
 
-  /** Its short names on a command line: {@code cc}. */
+  /** Returns the short names for the command line, such as {@code cc}. */
   public List<String> shortNames() {
     return List.of(CustomResource.getShortNames(type));
   }
 
-  /** The kind of a resource. */
+  /** Returns the kind of a resource. */
   public static Kind of(WeirResource<?, ?> resource) {
     return Arrays.stream(values())
         .filter(kind -> kind.type == resource.getClass())
@@ -90,7 +96,7 @@ public enum Kind {
         .orElseThrow();
   }
 
-  /** The kind with this name, plural or short name; upper and lower case are the same. */
+  /** Finds a kind by its name, plural or short name, ignoring case. */
   public static Optional<Kind> find(String name) {
     String wanted = name.toLowerCase(Locale.ROOT);
     return Arrays.stream(values())

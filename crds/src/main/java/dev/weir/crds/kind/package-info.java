@@ -1,4 +1,4 @@
-/** The list of all kinds. */
+/** The enumeration of all resource kinds. */
 @NullMarked
 package dev.weir.crds.kind;
 

@@ -9,25 +9,29 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** One cell of a notebook. Only the field that belongs to its type is there. */
+/** One cell of a notebook. Only the content field that matches its type is set. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
         "has(self.text) == (self.type == 'Text') && has(self.sql) == (self.type == 'Query') &&"
             + " has(self.chart) == (self.type == 'Chart')",
     message =
-        "a cell of type Text has text, one of type Query has sql, one of type Chart has chart")
+        "a cell must set only the field for its type: text for Text, sql for Query, "
+            + "chart for Chart")
 public record Cell(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Unique among the cells of the notebook.")
+        @JsonPropertyDescription("Name of the cell, unique within the notebook.")
         String name,
-    @Required @JsonPropertyDescription("What the cell holds.") CellType type,
-    @Size(min = 1, max = Patterns.TEXT_MAX) @JsonPropertyDescription("Markdown (Text).")
+    @Required @JsonPropertyDescription("Type of the cell's content.") CellType type,
+    @Size(min = 1, max = Patterns.TEXT_MAX)
+        @JsonPropertyDescription("Markdown content of a Text cell.")
         @Nullable String text,
     @Size(min = 1, max = Patterns.SQL_MAX)
-        @JsonPropertyDescription("One statement; `$name` stands for a parameter (Query).")
+        @JsonPropertyDescription(
+            "The single SQL statement of a Query cell. Reference a parameter as `$name`.")
         @Nullable String sql,
-    @JsonPropertyDescription("A picture of an earlier query cell (Chart).")
+    @JsonPropertyDescription(
+            "The chart of a Chart cell, which visualizes the result of an earlier Query cell.")
         @Nullable CellChart chart) {}

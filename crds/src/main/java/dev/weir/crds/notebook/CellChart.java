@@ -19,37 +19,46 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A picture of the result of a query cell. */
+/** A chart of the result of a query cell. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@ValidationRule(value = "self.type != 'Text'", message = "write text in a cell of type Text")
+@ValidationRule(
+    value = "self.type != 'Text'",
+    message = "chart type Text is not allowed in a notebook; use a cell of type Text")
 public record CellChart(
     @Required
         @Pattern(Patterns.PART_NAME)
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Name of the query cell whose rows are drawn.")
+        @JsonPropertyDescription("Name of the earlier Query cell that provides the chart's data.")
         String query,
-    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Heading; none when absent.")
+    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Optional title of the chart.")
         @Nullable String title,
-    @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Small print beside the heading.")
+    @Size(max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Secondary text shown next to the title.")
         @Nullable String subtitle,
-    @Required @JsonPropertyDescription("How the rows are drawn.") ChartType type,
-    @JsonPropertyDescription("Which column means what. Only a Table needs none.") Encoding encoding,
+    @Required @JsonPropertyDescription("Type of visualization.") ChartType type,
+    @JsonPropertyDescription(
+            "Maps result columns to the chart's axes and other visual channels. Required for "
+                + "all types except Table.")
+        Encoding encoding,
     @Size(max = 100)
-        @JsonPropertyDescription("Columns of a Table, in order; every column when absent.")
+        @JsonPropertyDescription(
+            "Columns that a Table chart shows, in order. Defaults to all columns.")
         List<ChartColumn> columns,
-    @JsonPropertyDescription("How values are written.") @Nullable ValueFormat format,
-    @Default("false") @JsonPropertyDescription("Stack the series (Area, Bar, TimeSeries).")
+    @JsonPropertyDescription("Display format of the chart's values.") @Nullable ValueFormat format,
+    @Default("false")
+        @JsonPropertyDescription("Whether to stack the series (Area, Bar, TimeSeries).")
         boolean stacked,
-    @Default("false") @JsonPropertyDescription("Draw bars from left to right.") boolean horizontal,
+    @Default("false") @JsonPropertyDescription("Whether bars are horizontal.") boolean horizontal,
     @Min(1)
         @Max(100000)
         @JsonPropertyDescription(
-            "Show only the first so many values of `x` (Bar, Line, Area, TimeSeries,"
-                + " HeatMap, PivotTable), slices (Pie) or rows (other types); the chart reports"
-                + " what it omits.")
+            "Maximum number of `x` values (Bar, Line, Area, TimeSeries, HeatMap, "
+                + "PivotTable), slices (Pie) or rows (other types) to show. The chart "
+                + "indicates when data is omitted.")
         @Nullable Integer limit,
     @JsonPropertyDescription(
-            "Marks at or beyond it are drawn in the exception colour, along x (Histogram) or y.")
+            "Marks at or above this value are highlighted in the warning color. Applies"
+                + " to `x` for a Histogram and to `y` otherwise.")
         @Nullable Double threshold) {
 
   public CellChart {
@@ -57,7 +66,7 @@ public record CellChart(
     columns = Copies.of(columns);
   }
 
-  /** The same as a chart of a dashboard, so that one renderer draws both. */
+  /** Converts this chart to a dashboard chart, so that both use the same renderer. */
   public Chart toChart(String name) {
     return new Chart(
         name,

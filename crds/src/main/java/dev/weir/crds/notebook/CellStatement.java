@@ -24,15 +24,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statement of a query cell as it is sent: with its parameters by place, and with the query
- * cells above it that it reads by their names, {@code by-hour} also as {@code by_hour}, defined at
- * its beginning. A table of such a name goes first. What is put in adds no line.
+ * The statement of a query cell, rewritten for execution.
  *
- * @param sql with {@code $1} instead of {@code $name}; what stands in quotes and comments stays
- * @param parameters values of those that it uses, in order
- * @param reads statements of the cells that it reads, as the notebook has them, by their names
- * @param values of the parameters as the notebook has them, by their names
- * @param lettersAhead that were put before the first word, or behind WITH
+ * <p>Named parameters become positional. Earlier query cells that the statement reads by name
+ * ({@code by-hour}, or {@code by_hour}) are prepended as common table expressions, unless a table
+ * has the same name. The rewrite adds no lines.
+ *
+ * @param sql the statement with {@code $1} instead of {@code $name}; quoted text and comments are
+ *     unchanged
+ * @param parameters values of the parameters that it uses, in order
+ * @param reads the original SQL of the cells that it reads, by cell name
+ * @param values the notebook's parameter values as strings, by name
+ * @param lettersAhead number of characters inserted before the first word, or after WITH
  */
 public record CellStatement(
     String sql,
@@ -40,26 +43,27 @@ public record CellStatement(
     Map<String, String> reads,
     Map<String, @Nullable String> values,
     int lettersAhead) {
-  /** Rows of a result that a notebook shows and keeps. */
+  /** Maximum number of result rows that a notebook displays and stores. */
   public static final int ROWS_MAX = 2_000;
 
   /**
-   * The statement of {@code cell}.
+   * Builds the statement of {@code cell}.
    *
-   * @param spec its notebook; the defaults of the parameters are their values
-   * @param isTable whether there is a table or view of that name
+   * @param spec the cell's notebook; parameters take their default values
+   * @param isTable tests whether a table or view of a given name exists
    */
   public static CellStatement of(NotebookSpec spec, Cell cell, Predicate<String> isTable) {
     Map<String, String> definitions = new LinkedHashMap<>();
     Map<String, String> reads = new LinkedHashMap<>();
     addRead(spec, cell, isTable, definitions, reads);
-    // The cells share a WITH with the statement's own names, so a cell of such a name gets another.
+    // Cells share the WITH clause with the statement's own CTEs, so a cell whose name collides is
+    // renamed.
     Map<String, String> renamed = new HashMap<>();
     StatementText.defined(statement(cell)).stream()
         .filter(definitions::containsKey)
         .forEach(name -> renamed.put(name, name + " (cell)"));
     String own = StatementText.redirect(statement(cell), renamed);
-    // Under WITH RECURSIVE, a UNION at the top of a cell would be taken for a recursion.
+    // Under WITH RECURSIVE, a cell's top-level UNION would be treated as a recursive query.
     String form =
         StatementText.isRecursive(own) ? "\"%s\" AS (SELECT * FROM (%s))" : "\"%s\" AS (%s)";
     String text =
@@ -86,9 +90,10 @@ public record CellStatement(
   }
 
   /**
-   * Tables and views that {@code caller} knows of, each asked for once. Not thread-safe.
+   * Returns a predicate that tests whether a table or view exists for {@code caller}, and caches
+   * the results. The predicate is not thread-safe.
    *
-   * @param describer asks the gateway
+   * @param describer describes a statement through the gateway
    */
   public static Predicate<String> tables(
       Function<QueryRequest, StatementDescription> describer, Caller caller, String namespace) {
@@ -97,7 +102,7 @@ public record CellStatement(
         known.computeIfAbsent(name, unused -> isTable(describer, caller, namespace, name));
   }
 
-  /** The request that runs it for a notebook. */
+  /** Returns the request that runs this statement for a notebook. */
   public QueryRequest request(Caller caller, NotebookSpec spec, Origin origin) {
     return new QueryRequest(
         caller,
@@ -179,7 +184,10 @@ public record CellStatement(
     return cell.sql() == null ? "" : cell.sql();
   }
 
-  /** A token, or {@code $1} for a parameter, as long as its name so that columns stay right. */
+  /**
+   * Replaces a named parameter with its positional form, padded to the same length so that error
+   * columns stay correct. Other tokens are returned unchanged.
+   */
   private static String place(String token, List<Parameter> parameters, List<Parameter> used) {
     Optional<Parameter> parameter =
         parameters.stream().filter(each -> token.equals("$" + each.name())).findFirst();
@@ -194,8 +202,8 @@ public record CellStatement(
   }
 
   /**
-   * A default, which is text, as a value of its type; what is none stays text, and is refused by
-   * the engine.
+   * Parses a parameter's default as its declared type. An invalid value stays a string, for the
+   * engine to reject.
    */
   private static @Nullable Object value(Parameter parameter) {
     String text = parameter.initial();
@@ -219,7 +227,9 @@ public record CellStatement(
     return number.scale() <= 0 && number.precision() <= 18 ? (Object) number.longValue() : number;
   }
 
-  /** With a zone it is a moment, without one what a clock on the wall shows. */
+  /**
+   * Parses a timestamp as an instant if it has a UTC offset, and as a local date-time otherwise.
+   */
   private static Object time(String text) {
     String iso = text.replace(' ', 'T');
     return iso.matches(".*(Z|[+-]\\d\\d(:?\\d\\d)?)$") && iso.indexOf('T') > 0

@@ -2,7 +2,7 @@ package dev.weir.crds.notebook;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a cell holds. */
+/** The type of a notebook cell's content. */
 public enum CellType {
   /** Markdown in {@code text}. */
   @JsonProperty("Text")
@@ -10,7 +10,7 @@ public enum CellType {
   /** One statement in {@code sql}. */
   @JsonProperty("Query")
   QUERY,
-  /** A picture of an earlier query cell, in {@code chart}. */
+  /** A chart of an earlier query cell, in {@code chart}. */
   @JsonProperty("Chart")
   CHART
 }

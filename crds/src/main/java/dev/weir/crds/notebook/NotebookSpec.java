@@ -14,7 +14,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The cells of a notebook and what they run on. */
+/** The desired state of a Notebook. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
@@ -22,39 +22,52 @@ import org.jspecify.annotations.Nullable;
             + " a.name))",
     message = "parameters must have different names")
 public record NotebookSpec(
-    @Required @Size(min = 1, max = Patterns.TITLE_MAX) @JsonPropertyDescription("Heading.")
+    @Required
+        @Size(min = 1, max = Patterns.TITLE_MAX)
+        @JsonPropertyDescription("Title of the notebook.")
         String title,
-    @Required @JsonPropertyDescription("The Warehouse whose tables are read.")
+    @Required @JsonPropertyDescription("The Warehouse whose tables the notebook queries.")
         ObjectRef warehouseRef,
     @JsonPropertyDescription(
-            "The ComputeCluster that runs the queries; the warehouse's default when absent.")
+            "The ComputeCluster that runs the queries. Defaults to the warehouse's "
+                + "default cluster.")
         @Nullable ObjectRef computeClusterRef,
-    @Size(max = 10000) @JsonPropertyDescription("What it is for, as Markdown.")
+    @Size(max = 10000) @JsonPropertyDescription("Description of the notebook, in Markdown.")
         @Nullable String description,
     @Size(max = Patterns.TITLE_MAX)
-        @JsonPropertyDescription("Folder in which the web app lists it; nested by `/`.")
+        @JsonPropertyDescription(
+            "Folder in which the web app lists the notebook. Use `/` for nested folders.")
         @Nullable String folder,
     @Default("default")
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("SQL namespace in which unqualified names are looked up.")
+        @JsonPropertyDescription("SQL namespace used to resolve unqualified table names.")
         String namespace,
-    @Size(max = 50) @JsonPropertyDescription("Values that the reader sets.")
+    @Size(max = 50)
+        @JsonPropertyDescription("Parameters that users can set and queries can reference.")
         List<Parameter> parameters,
-    @JsonPropertyDescription("When it runs by itself; never when absent.")
+    @JsonPropertyDescription(
+            "Schedule on which the notebook runs automatically. If omitted, it has no scheduled"
+                + " runs.")
         @Nullable Schedule schedule,
     @Size(max = 50)
-        @JsonPropertyDescription("Tables (`namespace.table`) whose new snapshot has it run.")
+        @JsonPropertyDescription(
+            "Tables (`namespace.table`) that trigger a run when they get a new snapshot.")
         List<String> after,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "Roles that may see it, and write it with `Update`. When absent, everybody sees it and"
-                + " only its owner and administrators write it. Rows are always those that the"
-                + " reader may see.")
+            "Roles that may view the notebook, or edit it with `Update`. If omitted, "
+                + "all users may view it and only its owner and administrators may edit it. "
+                + "Viewers always see only the rows that their own privileges allow.")
         List<ContentGrant> grants,
-    @Required @Size(min = 1, max = CELLS_MAX) @JsonPropertyDescription("From top to bottom.")
+    @Required
+        @Size(min = 1, max = CELLS_MAX)
+        @JsonPropertyDescription("Cells of the notebook, from top to bottom.")
         List<Cell> cells) {
 
-  /** That many can be read, found again and saved while somebody types. */
+  /**
+   * Maximum number of cells. Up to this size, a notebook can be loaded, indexed and saved while a
+   * user types.
+   */
   public static final int CELLS_MAX = 1_000;
 
   public NotebookSpec {
@@ -65,7 +78,7 @@ public record NotebookSpec(
     cells = Copies.of(cells);
   }
 
-  /** Whether a schedule or a change of a table starts it. */
+  /** Returns whether a schedule or a table change triggers runs of the notebook. */
   public boolean runsAutomatically() {
     return schedule != null || !after.isEmpty();
   }

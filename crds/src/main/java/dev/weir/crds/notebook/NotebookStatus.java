@@ -8,21 +8,25 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a notebook. */
+/** The observed state of a Notebook. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NotebookStatus(
-    @JsonPropertyDescription("`Ready`, `Accepted`, `ResolvedRefs`.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription(
+            "Current conditions: `Ready`, `Accepted`, `ResolvedRefs` and `Degraded`.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("How many cells it has.") @Nullable Integer cells,
-    @JsonPropertyDescription("Where it is seen.") @Nullable String url,
-    @JsonPropertyDescription("When it last ran by its schedule, as RFC 3339.")
+    @JsonPropertyDescription("Number of cells.") @Nullable Integer cells,
+    @JsonPropertyDescription("URL of the notebook in the web app.") @Nullable String url,
+    @JsonPropertyDescription("Time of the last scheduled run, in RFC 3339 format.")
         @Nullable String lastRunTime,
-    @JsonPropertyDescription("How that run ended: `Succeeded`, or `Failed` when a cell did.")
+    @JsonPropertyDescription(
+            "Result of the last scheduled run: `Succeeded`, or `Failed` if a cell failed.")
         @Nullable String lastRunState,
-    @JsonPropertyDescription("When it runs next by its schedule, as RFC 3339.")
+    @JsonPropertyDescription("Time of the next scheduled run, in RFC 3339 format.")
         @Nullable String nextRunTime,
-    @JsonPropertyDescription("The last failure of one of its queries.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error, such as a failed query.")
+        @Nullable String lastError)
     implements WeirStatus {
 
   public NotebookStatus {

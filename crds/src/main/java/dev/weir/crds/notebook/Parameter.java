@@ -9,16 +9,20 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** A value that the reader of a notebook sets and that its queries use. */
+/** A notebook parameter, which users set and queries reference. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Parameter(
     @Required
         @Pattern("^[a-z][a-z0-9_]*$")
         @Size(min = 1, max = Patterns.PART_NAME_MAX)
-        @JsonPropertyDescription("Queries write it as `$name`. Lower case, digits and `_`.")
+        @JsonPropertyDescription(
+            "Name of the parameter, referenced in queries as `$name`. Lowercase letters, "
+                + "digits and `_`.")
         String name,
-    @Required @JsonPropertyDescription("What kind of value it takes.") ParameterType type,
+    @Required @JsonPropertyDescription("Data type of the parameter.") ParameterType type,
     @JsonProperty("default")
         @Size(max = 1000)
-        @JsonPropertyDescription("As text; dates and times as ISO 8601. Absent: NULL.")
+        @JsonPropertyDescription(
+            "Default value as a string, with dates and timestamps in ISO 8601 format. NULL "
+                + "if omitted.")
         @Nullable String initial) {}

@@ -2,7 +2,7 @@ package dev.weir.crds.notebook;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What kind of value a parameter takes. */
+/** The data type of a notebook parameter. */
 public enum ParameterType {
   @JsonProperty("Text")
   TEXT,

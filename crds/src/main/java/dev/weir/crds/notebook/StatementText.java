@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** Finds the parameters, table references and WITH names in the text of a statement. Pure. */
+/** Finds the parameters, table references and WITH names in the text of a statement. */
 final class StatementText {
 
-  /** Words that can follow a table without being its alias, besides {@link #BEHIND_TABLES}. */
+  /**
+   * Words that can follow a table without being its alias, in addition to {@link #BEHIND_TABLES}.
+   */
   private static final Pattern NO_ALIAS =
       Pattern.compile(
           "(?i)[(),.;]|JOIN|ON|USING|LEFT|RIGHT|FULL|INNER|CROSS|NATURAL|ASOF|POSITIONAL|SEMI|ANTI"
@@ -42,10 +44,10 @@ final class StatementText {
           "VALUES",
           "RETURNING");
 
-  /** A plain name in the place of a table that no enclosing WITH defines. */
+  /** An unqualified table reference that no enclosing WITH defines. */
   private record Reference(String name, Token token, boolean aliased) {}
 
-  /** The position in a WITH clause. */
+  /** The scanner's position within a WITH clause. */
   private enum With {
     NONE,
     BEFORE_NAME,
@@ -54,14 +56,14 @@ final class StatementText {
     AFTER_BODY
   }
 
-  /** The statement itself, or one pair of parentheses. */
+  /** The scope of the whole statement, or of one pair of parentheses. */
   private static final class Scope {
     final Set<String> names = new HashSet<>();
     With with = With.NONE;
     boolean recursive;
     String pending = "";
 
-    /** Whether a comma is followed by a table. */
+    /** Whether the scanner is in a FROM list, where a comma is followed by a table. */
     boolean among;
   }
 
@@ -71,7 +73,7 @@ final class StatementText {
   private Scope scope = new Scope();
   private boolean recursive;
 
-  /** Whether a table comes next. */
+  /** Whether the next token is expected to be a table. */
   private boolean next;
 
   private StatementText(String sql) {
@@ -82,22 +84,28 @@ final class StatementText {
     }
   }
 
-  /** The plain names that a statement reads as tables, in lower case, unless WITH defines them. */
+  /**
+   * Returns the unqualified table names that a statement reads, in lower case, excluding names that
+   * WITH defines.
+   */
   static List<String> tables(String sql) {
     return new StatementText(sql).references.stream().map(Reference::name).distinct().toList();
   }
 
-  /** The names that any WITH of a statement defines, in lower case. */
+  /** Returns the names that the statement's WITH clauses define, in lower case. */
   static Set<String> defined(String sql) {
     return new StatementText(sql).defined;
   }
 
-  /** Whether a statement has a WITH RECURSIVE. */
+  /** Returns whether a statement contains WITH RECURSIVE. */
   static boolean isRecursive(String sql) {
     return new StatementText(sql).recursive;
   }
 
-  /** Makes the references to the keys of {@code names} read their values, under the old alias. */
+  /**
+   * Replaces references to the keys of {@code names} with the mapped names, keeping the old name as
+   * the alias.
+   */
   static String redirect(String sql, Map<String, String> names) {
     StringBuilder text = new StringBuilder(sql);
     for (Reference reference : new StatementText(sql).references.reversed()) {
@@ -142,7 +150,7 @@ final class StatementText {
     if (scope.with == With.AFTER_BODY) {
       defined.add(scope.pending);
       if (scope.recursive) {
-        scope.names.add(scope.pending); // only then is it visible in its own body
+        scope.names.add(scope.pending); // Only a recursive CTE is visible in its own body.
       }
     }
   }
@@ -181,7 +189,7 @@ final class StatementText {
     return (token.isName() ? token.value() : token.text()).toLowerCase(Locale.ROOT);
   }
 
-  /** The statement with each token replaced. */
+  /** Returns the statement with {@code replacement} applied to each token. */
   static String replaceTokens(String sql, UnaryOperator<String> replacement) {
     StringBuilder text = new StringBuilder();
     int end = 0;
@@ -192,7 +200,7 @@ final class StatementText {
     return text.append(sql, end, sql.length()).toString();
   }
 
-  /** The statement in one line, without comments and the semicolon at its end. */
+  /** Returns the statement on one line, without comments or a trailing semicolon. */
   static String inOneLine(String sql) {
     StringBuilder line = new StringBuilder();
     int end = 0;
@@ -207,9 +215,9 @@ final class StatementText {
   }
 
   /**
-   * The statement with tables that it defines at its beginning.
+   * Prepends common table expressions to a statement.
    *
-   * @param definitions {@code name AS (statement)}, parted by commas
+   * @param definitions comma-separated {@code name AS (statement)} clauses
    */
   static String withTables(String sql, String definitions) {
     int begin = 0;

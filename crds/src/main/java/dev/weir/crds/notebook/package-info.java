@@ -1,4 +1,4 @@
-/** The kind Notebook. */
+/** The Notebook custom resource. */
 @NullMarked
 package dev.weir.crds.notebook;
 

@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where pods are placed and what they carry. */
+/** The resources, scheduling constraints and metadata of a component's pods. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PodSettings(
-    @JsonPropertyDescription("What each pod is promised and may use.")
+    @JsonPropertyDescription("CPU and memory requests and limits of each pod.")
         @Nullable Resources resources,
-    @JsonPropertyDescription("Labels that a node must have.") Map<String, String> nodeSelector,
-    @Size(max = 50) @JsonPropertyDescription("Taints that are no obstacle.")
+    @JsonPropertyDescription("Labels that a Kubernetes node must have to run the pods.")
+        Map<String, String> nodeSelector,
+    @Size(max = 50) @JsonPropertyDescription("Tolerations of the pods for node taints.")
         List<Toleration> tolerations,
     @JsonPropertyDescription("Labels added to each pod.") Map<String, String> labels,
     @JsonPropertyDescription("Annotations added to each pod.") Map<String, String> annotations,
-    @Size(max = 253) @JsonPropertyDescription("Priority class of each pod.")
+    @Size(max = 253) @JsonPropertyDescription("Name of the pods' PriorityClass.")
         @Nullable String priorityClassName) {
 
   public PodSettings {
@@ -28,7 +29,7 @@ public record PodSettings(
     annotations = Copies.of(annotations);
   }
 
-  /** Pods as the cluster makes them by default. */
+  /** Settings that leave everything at the Kubernetes defaults. */
   public static final PodSettings DEFAULT =
       new PodSettings(null, Map.of(), List.of(), Map.of(), Map.of(), null);
 }

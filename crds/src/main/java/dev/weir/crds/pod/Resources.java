@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** What each pod is promised and may use, as in a container. */
+/** The resource requests and limits of a pod, as in a Kubernetes container spec. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Resources(
-    @JsonPropertyDescription("What is promised.") @Nullable ResourceAmounts requests,
-    @JsonPropertyDescription("What it may use at most.") @Nullable ResourceAmounts limits) {}
+    @JsonPropertyDescription("CPU and memory reserved for each pod.")
+        @Nullable ResourceAmounts requests,
+    @JsonPropertyDescription("Maximum CPU and memory that each pod may use.")
+        @Nullable ResourceAmounts limits) {}

@@ -2,7 +2,7 @@ package dev.weir.crds.pod;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a toleration compares its value with that of a taint. */
+/** Specifies how a toleration matches the value of a taint. */
 public enum TolerationOperator {
   @JsonProperty("Equal")
   EQUAL,

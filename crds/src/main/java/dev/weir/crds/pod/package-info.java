@@ -1,4 +1,4 @@
-/** How the pods of a part are made. */
+/** Pod settings shared by all components. */
 @NullMarked
 package dev.weir.crds.pod;
 

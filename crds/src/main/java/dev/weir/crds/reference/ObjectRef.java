@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** An object in the namespace of the one that names it; the field says of which kind. */
+/** A reference to an object in the same namespace. The referencing field determines its kind. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ObjectRef(
     @Required

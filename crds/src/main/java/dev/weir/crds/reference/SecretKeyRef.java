@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** One entry of a Secret in the namespace of the object that names it. */
+/** A reference to one key of a Secret in the same namespace. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record SecretKeyRef(
     @Required
@@ -15,4 +15,5 @@ public record SecretKeyRef(
         @Pattern(Patterns.OBJECT_NAME)
         @JsonPropertyDescription("Name of the Secret, in the same namespace.")
         String name,
-    @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Key of the entry.") String key) {}
+    @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Key within the Secret.")
+        String key) {}

@@ -1,4 +1,4 @@
-/** How a resource names another object. */
+/** References from resources to other Kubernetes objects. */
 @NullMarked
 package dev.weir.crds.reference;
 

@@ -2,7 +2,7 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a figure is compared with a threshold. */
+/** The comparison between a row's value and the threshold of an alert. */
 public enum AlertOperator {
   @JsonProperty("Above")
   ABOVE,

@@ -8,16 +8,18 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** People who get a mail. */
+/** The email recipients of a report. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record MailRecipient(
     @Required
         @Size(min = 1, max = 100)
         @JsonPropertyDescription(
-            "Addresses. One that is the name of a user gets the rows that this user may see, others"
-                + " those of the report's owner.")
+            "Email addresses. If an address is the name of a Weir user, the report "
+                + "contains the rows that this user may see; otherwise it contains the rows "
+                + "that the report's owner may see.")
         List<@Size(min = 3, max = 320) String> to,
-    @Size(max = 200) @JsonPropertyDescription("Subject; the title when absent.")
+    @Size(max = 200)
+        @JsonPropertyDescription("Subject of the email. Defaults to the report's title.")
         @Nullable String subject) {
 
   public MailRecipient {

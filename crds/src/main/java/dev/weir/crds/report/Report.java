@@ -10,7 +10,8 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 
 /**
- * What is sent to whom, and when: by the clock, after a load, or when a figure is out of bounds.
+ * A dashboard, notebook or query result that is sent on a schedule or after a table changes,
+ * optionally only if an alert condition holds.
  */
 @Group(ApiGroup.NAME)
 @Version(ApiGroup.VERSION)

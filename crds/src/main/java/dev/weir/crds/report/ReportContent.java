@@ -10,22 +10,23 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the report shows. */
+/** The content of a report: a dashboard, a notebook or a query result. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
         "(has(self.dashboardRef) ? 1 : 0) + (has(self.notebookRef) ? 1 : 0) + (has(self.sql) ? 1 : 0) == 1",
     message = "exactly one of dashboardRef, notebookRef and sql must be given")
 public record ReportContent(
-    @JsonPropertyDescription("A Dashboard.") @Nullable ObjectRef dashboardRef,
-    @JsonPropertyDescription("A Notebook: its texts, tables and charts.")
+    @JsonPropertyDescription("The Dashboard to render.") @Nullable ObjectRef dashboardRef,
+    @JsonPropertyDescription("The Notebook to render, with its text, tables and charts.")
         @Nullable ObjectRef notebookRef,
-    @Size(min = 1, max = Patterns.SQL_MAX) @JsonPropertyDescription("The result of a query.")
+    @Size(min = 1, max = Patterns.SQL_MAX)
+        @JsonPropertyDescription("A SQL query whose result is sent.")
         @Nullable String sql,
     @JsonPropertyDescription(
-            "What the dashboard's filters are set to, by name: `ORD` or `ORD,JFK` for values,"
-                + " `10..20` or `month-1m..` for a range. For a notebook: the values of its"
-                + " parameters.")
+            "Values of the dashboard's filters, by filter name: `ORD` or `ORD,JFK` for "
+                + "values, `10..20` or `month-1m..` for a range. For a notebook, the values "
+                + "of its parameters.")
         Map<String, String> filters) {
 
   public ReportContent {

@@ -2,7 +2,7 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a report is written. */
+/** The file format of a report. */
 public enum ReportFormat {
   @JsonProperty("Png")
   PNG,

@@ -13,43 +13,61 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A report as it is wanted. */
+/** The desired state of a Report. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "has(self.schedule) || (has(self.after) && size(self.after) > 0)",
-    message = "give schedule or after, or nothing ever sets the report off")
+    message = "schedule or after is required, otherwise the report never runs")
 @ValidationRule(
     value = "self.format != 'Csv' || has(self.content.sql)",
     message = "format Csv needs content.sql")
 public record ReportSpec(
-    @Required @JsonPropertyDescription("The Warehouse whose tables are read.")
+    @Required @JsonPropertyDescription("The Warehouse whose tables the report queries.")
         ObjectRef warehouseRef,
     @JsonPropertyDescription(
-            "The ComputeCluster that runs the queries; the warehouse's default when absent.")
+            "The ComputeCluster that runs the queries. Defaults to the warehouse's "
+                + "default cluster.")
         @Nullable ObjectRef computeClusterRef,
     @Required
         @Size(min = 1, max = Patterns.TITLE_MAX)
-        @JsonPropertyDescription("Heading and subject.")
+        @JsonPropertyDescription("Title of the report and default email subject.")
         String title,
     @Default("default")
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("SQL namespace in which unqualified names are looked up.")
+        @JsonPropertyDescription("SQL namespace used to resolve unqualified table names.")
         String namespace,
-    @JsonPropertyDescription("By the clock.") @Nullable Schedule schedule,
+    @JsonPropertyDescription(
+            "Schedule on which the report runs. At least one of `schedule` and `after` is "
+                + "required.")
+        @Nullable Schedule schedule,
     @Size(max = 50)
-        @JsonPropertyDescription("Tables (`namespace.table`) whose new snapshot sets it off.")
+        @JsonPropertyDescription(
+            "Tables (`namespace.table`) that trigger a run when they get a new snapshot.")
         List<String> after,
-    @JsonPropertyDescription("Send only when this holds; always when absent.")
+    @JsonPropertyDescription(
+            "Turns the report into an alert, which is sent only if this condition holds for at "
+                + "least one row. If omitted, the report is sent on every run.")
         @Nullable AlertCondition condition,
-    @Required @JsonPropertyDescription("What it shows.") ReportContent content,
-    @Default("Pdf") @JsonPropertyDescription("How it is written.") ReportFormat format,
-    @Required @Size(min = 1, max = 50) @JsonPropertyDescription("Who gets it.")
+    @Required
+        @JsonPropertyDescription(
+            "Content of the report: a dashboard, a notebook or a query result.")
+        ReportContent content,
+    @Default("Pdf")
+        @JsonPropertyDescription("File format of the report. Csv requires `content.sql`.")
+        ReportFormat format,
+    @Required
+        @Size(min = 1, max = 50)
+        @JsonPropertyDescription(
+            "Destinations of the report. Each sets exactly one of `mail`, `webhook` and `bucket`.")
         List<Recipient> recipients,
     @Size(min = 3, max = 320)
         @JsonPropertyDescription(
-            "Address that is told when the report fails; the owner's name when that is an address.")
+            "Email address to notify when a run fails. Defaults to the owner's user "
+                + "name if that is an email address.")
         @Nullable String failuresTo,
-    @Default("false") @JsonPropertyDescription("Send nothing for now.") boolean suspend) {
+    @Default("false")
+        @JsonPropertyDescription("Whether to pause the report, so that it is not sent.")
+        boolean suspend) {
 
   public ReportSpec {
     namespace = Copies.orElse(namespace, "default");

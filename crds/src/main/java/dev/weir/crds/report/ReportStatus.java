@@ -8,20 +8,24 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a report. */
+/** The observed state of a Report. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ReportStatus(
-    @JsonPropertyDescription("`Ready` and the parts it is made of.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions. `Degraded` is true if the last run failed.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("When it last ran, as RFC 3339.") @Nullable String lastRunTime,
-    @JsonPropertyDescription("How that run ended: `Succeeded` or `Failed`.")
+    @JsonPropertyDescription("Time of the last run, in RFC 3339 format.")
+        @Nullable String lastRunTime,
+    @JsonPropertyDescription("Result of the last run: `Succeeded` or `Failed`.")
         @Nullable String lastRunState,
-    @JsonPropertyDescription("When it runs next, as RFC 3339.") @Nullable String nextRunTime,
-    @JsonPropertyDescription("Whether its condition held at the last run.")
+    @JsonPropertyDescription("Time of the next scheduled run, in RFC 3339 format.")
+        @Nullable String nextRunTime,
+    @JsonPropertyDescription("Whether the alert condition held in the last run.")
         @Nullable Boolean alerting,
-    @JsonPropertyDescription("How many recipients got it at the last run.") @Nullable Long sent,
-    @JsonPropertyDescription("The last failure.") @Nullable String lastError)
+    @JsonPropertyDescription("Number of recipients that received the report in the last run.")
+        @Nullable Long sent,
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {
 
   public ReportStatus {

@@ -13,18 +13,25 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** A service that is called. */
+/** A webhook that a report is posted to. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "has(self.url) != has(self.urlSecretRef)",
     message = "exactly one of url and urlSecretRef must be given")
 public record WebhookRecipient(
-    @Default("Json") @JsonPropertyDescription("What the service understands.") WebhookType type,
+    @Default("Json")
+        @JsonPropertyDescription(
+            "Payload format: generic JSON that includes the file (Json), a Slack-compatible "
+                + "message (Slack) or a Microsoft Teams adaptive card (Teams).")
+        WebhookType type,
     @Pattern("^https?://.+")
         @Size(min = 1, max = 2000)
-        @JsonPropertyDescription("Where the JSON is posted.")
+        @JsonPropertyDescription(
+            "URL that the report is posted to. Mutually exclusive with `urlSecretRef`.")
         @Nullable String url,
-    @JsonPropertyDescription("Secret that holds the URL, where the URL itself is one.")
+    @JsonPropertyDescription(
+            "Secret key that holds the URL, for URLs that are confidential. Only reports last "
+                + "changed by an administrator may use it.")
         @Nullable SecretKeyRef urlSecretRef) {
 
   public WebhookRecipient {
@@ -32,7 +39,8 @@ public record WebhookRecipient(
   }
 
   /**
-   * Secrets belong to the installation, so only an administrator's report may name one.
+   * Checks that the author may use this webhook. Secrets belong to the installation, so only an
+   * administrator's report may reference one.
    *
    * @throws WeirException PERMISSION_DENIED
    */
@@ -40,10 +48,12 @@ public record WebhookRecipient(
     if (urlSecretRef != null && !author.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          "Only a report that an administrator changed last may use urlSecretRef, and this one runs as "
+          "urlSecretRef is allowed only in reports that were last changed by an "
+              + "administrator, and this report runs as "
               + author.principal()
               + ".",
-          "Give the webhook's URL in the field url, or ask an administrator to review and change the report.");
+          "Set the webhook's URL in the field url, or ask an administrator to review "
+              + "and change the report.");
     }
   }
 }

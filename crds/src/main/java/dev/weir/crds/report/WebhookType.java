@@ -2,15 +2,15 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a webhook understands. */
+/** The payload format of a webhook. */
 public enum WebhookType {
-  /** Everything, the file included, in an object of JSON. */
+  /** A JSON object with all details, including the report file. */
   @JsonProperty("Json")
   JSON,
-  /** An incoming webhook of Slack, or of what takes the same, as Mattermost. */
+  /** A Slack incoming webhook, or a compatible service such as Mattermost. */
   @JsonProperty("Slack")
   SLACK,
-  /** A workflow of Microsoft Teams that posts an adaptive card. */
+  /** A Microsoft Teams workflow that posts an adaptive card. */
   @JsonProperty("Teams")
   TEAMS
 }

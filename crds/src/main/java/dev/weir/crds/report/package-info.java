@@ -1,4 +1,4 @@
-/** The kind Report. */
+/** The Report custom resource. */
 @NullMarked
 package dev.weir.crds.report;
 

@@ -2,7 +2,7 @@ package dev.weir.crds.role;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a role may do. */
+/** A privilege that can be granted to a role. */
 public enum Privilege {
   @JsonProperty("Select")
   SELECT,

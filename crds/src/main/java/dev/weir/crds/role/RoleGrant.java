@@ -15,23 +15,28 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "!(has(self.rowFilter) || (has(self.columnMasks) && size(self.columnMasks) > 0)) || (self.object != '*' && self.object.contains('.'))",
-    message = "rowFilter and columnMasks need the object to be a table, namespace.table")
+    message = "rowFilter and columnMasks require object to be a table, written as namespace.table")
 @ValidationRule(
     value = "self.privileges.all(p, self.privileges.exists_one(o, o == p))",
-    message = "a privilege is given twice")
+    message = "privileges must not contain duplicates")
 public record RoleGrant(
     @Required
         @Size(min = 1, max = 600)
         @JsonPropertyDescription(
-            "A namespace (`sales`), a table in it (`sales.orders`), or `*` for all.")
+            "Object of the grant: a namespace (`sales`), a table (`sales.orders`), or "
+                + "`*` for all objects.")
         String object,
-    @Required @Size(min = 1, max = 7) @JsonPropertyDescription("What may be done.")
+    @Required @Size(min = 1, max = 7) @JsonPropertyDescription("Privileges granted on the object.")
         List<Privilege> privileges,
     @Size(min = 1, max = 10000)
         @JsonPropertyDescription(
-            "SQL predicate over the table's columns: only rows for which it is true are seen. Roles add up: a row is seen when any of them shows it.")
+            "SQL predicate over the table's columns. Members see only the rows for "
+                + "which it is true. Roles are additive: a row is visible if any of the "
+                + "user's roles allows it.")
         @Nullable String rowFilter,
-    @JsonPropertyDescription("Column to the SQL expression that is seen in its place.")
+    @JsonPropertyDescription(
+            "Maps column names to the SQL expressions that members see instead of the columns' "
+                + "values.")
         Map<String, String> columnMasks) {
 
   public RoleGrant {

@@ -11,28 +11,30 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A role as it is wanted. */
+/** The desired state of a WarehouseRole. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
         "has(self.roleName) == has(oldSelf.roleName) && (!has(self.roleName) || self.roleName == oldSelf.roleName)",
-    message = "roleName cannot be changed; make a new role")
+    message = "roleName cannot be changed; create a new role")
 @ValidationRule(
     value =
         "!has(self.grants) || self.grants.all(a, self.grants.exists_one(b, b.object == a.object))",
-    message = "two grants name the same object")
+    message = "each object may appear in only one grant")
 public record WarehouseRoleSpec(
-    @Required @JsonPropertyDescription("The Warehouse whose tables it is about.")
+    @Required @JsonPropertyDescription("The Warehouse in which the role is defined.")
         ObjectRef warehouseRef,
     @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
         @JsonPropertyDescription(
-            "How the warehouse names it; the name of the resource when absent.")
+            "Name of the role in the warehouse. Defaults to the resource name. Immutable.")
         @Nullable String roleName,
-    @Size(max = 10000) @JsonPropertyDescription("What it is for; shown by `kubectl get -o wide`.")
+    @Size(max = 10000)
+        @JsonPropertyDescription("Description of the role, shown by `kubectl get -o wide`.")
         @Nullable String description,
-    @Size(max = 10000) @JsonPropertyDescription("Principals that have it, by name.")
+    @Size(max = 10000) @JsonPropertyDescription("Names of the users that are members of the role.")
         List<@Size(min = 1, max = 320) String> members,
-    @Size(max = 200) @JsonPropertyDescription("What they may do.") List<RoleGrant> grants) {
+    @Size(max = 200) @JsonPropertyDescription("Privileges of the role, one entry per object.")
+        List<RoleGrant> grants) {
 
   public WarehouseRoleSpec {
     members = Copies.of(members);

@@ -8,16 +8,17 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a role. */
+/** The observed state of a WarehouseRole. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WarehouseRoleStatus(
-    @JsonPropertyDescription("`Ready` and the parts it is made of.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions. `Ready` summarizes the others.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("How the warehouse names it.") @Nullable String role,
-    @JsonPropertyDescription("Principals that have it.") @Nullable Integer members,
-    @JsonPropertyDescription("Grants that it has.") @Nullable Integer grants,
-    @JsonPropertyDescription("The last failure.") @Nullable String lastError)
+    @JsonPropertyDescription("Name of the role in the warehouse.") @Nullable String role,
+    @JsonPropertyDescription("Number of members.") @Nullable Integer members,
+    @JsonPropertyDescription("Number of grants.") @Nullable Integer grants,
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {
 
   public WarehouseRoleStatus {

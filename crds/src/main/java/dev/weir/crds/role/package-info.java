@@ -1,4 +1,4 @@
-/** The kind WarehouseRole. */
+/** The WarehouseRole custom resource. */
 @NullMarked
 package dev.weir.crds.role;
 

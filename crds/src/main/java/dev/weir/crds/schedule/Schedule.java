@@ -7,18 +7,19 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** When something runs by itself. */
+/** The cron schedule of a report or notebook. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Schedule(
     @Required
         @Size(min = 1, max = 100)
         @JsonPropertyDescription(
-            "Five fields as in crontab(5): minute, hour, day of month, month, day of week; or"
-                + " `@hourly`, `@daily`, `@weekly`, `@monthly`, `@yearly`, `@every 5m`.")
+            "Cron expression with five fields, as in crontab(5): minute, hour, day of "
+                + "month, month, day of week. Also accepts `@hourly`, `@daily`, `@weekly`, "
+                + "`@monthly`, `@yearly` and intervals such as `@every 5m`.")
         String cron,
     @Default("UTC")
         @Size(min = 1, max = 64)
-        @JsonPropertyDescription("IANA time zone in which `cron` is read.")
+        @JsonPropertyDescription("IANA time zone in which `cron` is evaluated.")
         String timeZone) {
 
   public Schedule {

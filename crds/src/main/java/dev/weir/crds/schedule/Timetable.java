@@ -25,10 +25,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times of a {@link Schedule}. Where clocks are changed, one that names its hours runs each
- * time once: a time that the clocks skip comes right after the gap, one that they show twice counts
- * the first time. One for every hour follows real time. {@code @every} counts from 1970, in UTC.
- * Immutable.
+ * A parsed {@link Schedule}, which computes run times. Immutable.
+ *
+ * <p>Across daylight saving changes, a schedule with specific hours fires once per matching time: a
+ * skipped time fires right after the gap, and a repeated time fires on its first occurrence. A
+ * schedule with a wildcard hour follows elapsed time. {@code @every} intervals are aligned to the
+ * Unix epoch.
  */
 public final class Timetable {
   private static final String EVERY = "@every ";
@@ -81,16 +83,18 @@ public final class Timetable {
   }
 
   /**
-   * Reads both fields of a schedule.
+   * Parses a schedule's cron expression and time zone.
    *
-   * @throws WeirException INVALID_RESOURCE, whose message names the part that makes no sense
+   * @throws WeirException INVALID_RESOURCE, with a message that names the invalid part
    */
   public static Timetable of(Schedule schedule) {
     return parse(schedule.cron(), zone(schedule.timeZone()));
   }
 
   /**
-   * @throws WeirException INVALID_RESOURCE for a time zone that there is not
+   * Parses a time zone.
+   *
+   * @throws WeirException INVALID_RESOURCE if the time zone is unknown
    */
   public static ZoneId zone(String name) {
     try {
@@ -98,14 +102,16 @@ public final class Timetable {
     } catch (DateTimeException e) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
-          "\"" + name + "\" is no time zone",
-          "write one of the IANA database, as Europe/Vienna",
+          "\"" + name + "\" is not a valid time zone",
+          "use an IANA time zone name, such as Europe/Vienna",
           e);
     }
   }
 
   /**
-   * @throws WeirException INVALID_RESOURCE, whose message names the part that makes no sense
+   * Parses a cron expression.
+   *
+   * @throws WeirException INVALID_RESOURCE, with a message that names the invalid part
    */
   public static Timetable parse(String cron, ZoneId zone) {
     String text = cron.strip();
@@ -115,9 +121,13 @@ public final class Timetable {
     String[] fields = NAMED.getOrDefault(text.toLowerCase(Locale.ROOT), text).split("\\s+", -1);
     if (fields.length != FIELDS.size()) {
       throw wrong(
-          "\"" + text + "\" has " + fields.length + (fields.length == 1 ? " field" : " fields"),
-          "write five: minute, hour, day of month, month, day of week; or @hourly, @daily, @weekly,"
-              + " @monthly, @yearly, @every 5m");
+          "cron expression \""
+              + text
+              + "\" has "
+              + fields.length
+              + (fields.length == 1 ? " field" : " fields"),
+          "use five fields: minute, hour, day of month, month, day of week; or @hourly,"
+              + " @daily, @weekly, @monthly, @yearly, @every 5m");
     }
     for (int i = 0; i < fields.length; i++) {
       requireField(i, fields[i]);
@@ -131,12 +141,15 @@ public final class Timetable {
             !fields[1].startsWith("*"));
     if (table.next(Instant.EPOCH).isEmpty()) {
       throw wrong(
-          "day of month \"" + fields[2] + "\" never comes in month \"" + fields[3] + "\"", null);
+          "day of month \"" + fields[2] + "\" never occurs in month \"" + fields[3] + "\"", null);
     }
     return table;
   }
 
-  /** Alone among fields that are right, so that the failure is this field's. */
+  /**
+   * Parses one field with wildcards in all other positions, so that a failure can be attributed to
+   * this field.
+   */
   private static void requireField(int place, String text) {
     Field field = FIELDS.get(place);
     String expanded = place == DAY_OF_WEEK ? expandDayRanges(text) : text;
@@ -145,15 +158,15 @@ public final class Timetable {
     } catch (IllegalArgumentException e) {
       throw new WeirException(
           ErrorCode.INVALID_RESOURCE,
-          field.name() + " \"" + text + "\" makes no sense",
-          "it can be " + field.values() + ", a list (1,3), a range (1-5), * or a step (*/2)",
+          field.name() + " \"" + text + "\" is not valid",
+          "use " + field.values() + ", a list (1,3), a range (1-5), * or a step (*/2)",
           e);
     }
   }
 
   /**
-   * Replaces each range of days with a list. The parser reads SUN as 7, so it would refuse SUN-THU.
-   * A range may also continue past the end of the week, as FRI-MON does.
+   * Replaces each range of weekdays with a list. The parser reads SUN as 7, so it would reject
+   * SUN-THU. A range may also wrap around the end of the week, as FRI-MON does.
    */
   private static String expandDayRanges(String field) {
     return DAY_RANGE
@@ -184,31 +197,31 @@ public final class Timetable {
         return period;
       }
     } catch (DateTimeException noDuration) {
-      // Said below, as of one that is too short.
+      // Reported below, like an interval that is out of range.
     }
     throw wrong(
-        "\"" + text + "\" names no time from a minute to a year",
-        "write it as @every 5m, @every 1h30m or @every 48h");
+        "\"" + text + "\" is not an interval between one minute and one year",
+        "use an interval such as @every 5m, @every 1h30m or @every 48h");
   }
 
   private static WeirException wrong(String message, @Nullable String hint) {
     return new WeirException(ErrorCode.INVALID_RESOURCE, message, hint);
   }
 
-  /** The first time after {@code after}; none when there is none to come. */
+  /** Returns the first run time after {@code after}, or empty if there is none. */
   public Optional<Instant> next(Instant after) {
     if (every != null) {
       long period = every.toMillis();
       return Optional.of(
           Instant.ofEpochMilli((Math.floorDiv(after.toEpochMilli(), period) + 1) * period));
     }
-    // Between two changes of the clocks, local times and instants are one to one.
+    // Between two zone offset transitions, local times map one-to-one to instants.
     Instant from = after;
     ZoneOffset offset = rules.getOffset(from);
     LocalDateTime local = LocalDateTime.ofInstant(from, offset);
     ZoneOffsetTransition last = rules.previousTransition(from.plusNanos(1));
     if (namesHours && last != null && local.isBefore(last.getDateTimeBefore())) {
-      // The clocks show this hour for the second time.
+      // This is the second occurrence of a repeated hour.
       local = firstAfter(last);
     }
     while (true) {
@@ -230,7 +243,7 @@ public final class Timetable {
     }
   }
 
-  /** From where local times count after a change, itself not among them. */
+  /** Returns the exclusive local time from which to search for matches after a transition. */
   private LocalDateTime firstAfter(ZoneOffsetTransition change) {
     boolean shownTwice = namesHours && change.isOverlap();
     return (shownTwice ? change.getDateTimeBefore() : change.getDateTimeAfter()).minusSeconds(1);

@@ -1,4 +1,4 @@
-/** When things run by themselves. */
+/** Cron schedules of reports and notebooks. */
 @NullMarked
 package dev.weir.crds.schedule;
 

@@ -8,16 +8,17 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** What the members of a role may do with a dashboard or notebook. */
+/** Grants a role access to a dashboard or notebook. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ContentGrant(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("A role, by the name that the warehouse has for it.")
+        @JsonPropertyDescription("Name of a role in the warehouse.")
         String role,
     @Required
         @Size(min = 1, max = 2)
-        @JsonPropertyDescription("`Select`: see it. `Update`: see and change it.")
+        @JsonPropertyDescription(
+            "Privileges of the role: `Select` to view, `Update` to view and edit.")
         List<ContentPrivilege> privileges) {
 
   public ContentGrant {

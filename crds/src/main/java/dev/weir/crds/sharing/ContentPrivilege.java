@@ -2,12 +2,12 @@ package dev.weir.crds.sharing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a role may do with a dashboard or notebook. */
+/** A privilege on a dashboard or notebook. */
 public enum ContentPrivilege {
-  /** See it. */
+  /** Allows viewing. */
   @JsonProperty("Select")
   SELECT,
-  /** See and change it, but not who else may. */
+  /** Allows viewing and editing, but not changing the grants. */
   @JsonProperty("Update")
   UPDATE
 }

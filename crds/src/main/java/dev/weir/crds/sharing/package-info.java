@@ -1,4 +1,4 @@
-/** Who may see and change dashboards and notebooks. */
+/** Access control for dashboards and notebooks. */
 @NullMarked
 package dev.weir.crds.sharing;
 

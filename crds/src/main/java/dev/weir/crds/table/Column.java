@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Column(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("Unique in the table; case does not tell two names apart.")
+        @JsonPropertyDescription("Name of the column, unique within the table ignoring case.")
         String name,
     @Required
         @Size(min = 1, max = 1000)
@@ -25,12 +25,14 @@ public record Column(
                 + " `T[]`, `STRUCT(name T, …)` or `MAP(K, V)`.")
         String type,
     @Default("true")
-        @JsonPropertyDescription("Whether a row may lack a value. Never for the primary key.")
+        @JsonPropertyDescription(
+            "Whether the column may contain NULL. Primary key columns are never nullable.")
         Boolean nullable,
-    @Size(max = 10000) @JsonPropertyDescription("What the column means.") @Nullable String doc,
+    @Size(max = 10000) @JsonPropertyDescription("Description of the column.") @Nullable String doc,
     @JsonProperty("default")
         @Size(max = 1000)
-        @JsonPropertyDescription("SQL literal for rows that were written without the column.")
+        @JsonPropertyDescription(
+            "SQL literal for rows that were written without this column. Not implemented yet.")
         @Nullable String initial) {
 
   public Column {

@@ -2,7 +2,7 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a file of rows is written. */
+/** The format of a file to load. */
 public enum LoadFormat {
   @JsonProperty("Parquet")
   PARQUET,

@@ -5,39 +5,41 @@ import dev.weir.contracts.error.WeirException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where a source of rows is. */
+/** The location of a file to load. */
 public sealed interface LoadLocation {
 
-  /** Somewhere else than in the warehouse's store: it has to be brought and sent. */
+  /**
+   * A location outside the warehouse's object store. The file must be fetched and then uploaded.
+   */
   sealed interface Outside extends LoadLocation {}
 
   /**
-   * A file beside the resource; only the laptop can see it.
+   * A local file next to the resource definition. Available only in standalone mode.
    *
-   * @param path relative to the folder of the file that holds the resource, never outside of it
+   * @param path relative to the directory of the file that defines the resource, and confined to it
    */
   record LocalFile(String path) implements Outside {}
 
   /**
-   * A file of a pinned npm package.
+   * A file in a pinned npm package.
    *
-   * @param packageName with its scope, {@code @scope/name}
-   * @param version exact
-   * @param path inside the package
+   * @param packageName the name including its scope, such as {@code @scope/name}
+   * @param version an exact version
+   * @param path the path inside the package
    */
   record NpmFile(String packageName, String version, String path) implements Outside {}
 
   /**
-   * An object of the warehouse's object store.
+   * An object in the warehouse's object store.
    *
-   * @param key below the store's root, without a leading slash
+   * @param key relative to the store's root, without a leading slash
    */
   record BucketObject(String key) implements LoadLocation {}
 
   /**
-   * Reads {@code npm:PACKAGE@VERSION/PATH}, {@code bucket:KEY} or a relative path.
+   * Parses {@code npm:PACKAGE@VERSION/PATH}, {@code bucket:KEY} or a relative path.
    *
-   * @throws WeirException BAD_REQUEST when it is none of them
+   * @throws WeirException BAD_REQUEST if the source has none of these forms
    */
   static LoadLocation parse(String source) {
     if (source.startsWith("npm:")) {
@@ -46,7 +48,7 @@ public sealed interface LoadLocation {
                   "npm:((?:@[a-z0-9._~-]+/)?[a-z0-9._~-]+)@([0-9]+\\.[0-9]+\\.[0-9]+[0-9A-Za-z.+-]*)/(.+)")
               .matcher(source);
       if (!npm.matches()) {
-        throw bad(source, "write npm:PACKAGE@VERSION/PATH with an exact version");
+        throw bad(source, "use npm:PACKAGE@VERSION/PATH with an exact version");
       }
       return new NpmFile(npm.group(1), npm.group(2), inside(source, npm.group(3)));
     }
@@ -54,7 +56,7 @@ public sealed interface LoadLocation {
       return new BucketObject(inside(source, source.substring("bucket:".length())));
     }
     if (source.matches("[A-Za-z][A-Za-z0-9+.-]*:.*")) {
-      throw bad(source, "known are npm:PACKAGE@VERSION/PATH, bucket:KEY and relative paths");
+      throw bad(source, "use npm:PACKAGE@VERSION/PATH, bucket:KEY or a relative path");
     }
     return new LocalFile(inside(source, source));
   }
@@ -62,17 +64,17 @@ public sealed interface LoadLocation {
   private static String inside(String source, String path) {
     for (String step : path.split("/", -1)) {
       if (step.equals("..")) {
-        throw bad(source, "a path cannot lead outside with ..");
+        throw bad(source, "remove the .. segments from the path");
       }
     }
     if (path.isEmpty() || path.startsWith("/") || path.indexOf('\\') >= 0) {
-      throw bad(source, "write a relative path with forward slashes");
+      throw bad(source, "use a relative path with forward slashes");
     }
     return path;
   }
 
   private static WeirException bad(String source, String hint) {
     return new WeirException(
-        ErrorCode.BAD_REQUEST, "\"" + source + "\" is not a place to load from", hint);
+        ErrorCode.BAD_REQUEST, "\"" + source + "\" is not a valid load source", hint);
   }
 }

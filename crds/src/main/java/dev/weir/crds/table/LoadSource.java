@@ -11,37 +11,40 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A file that fills a table while the table is empty. */
+/** A file with initial data for an empty table. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record LoadSource(
     @Required
         @Size(min = 1, max = 2000)
         @JsonPropertyDescription(
-            "Where the file is. `npm:PACKAGE@VERSION/PATH`: a file of a pinned npm package, in a"
-                + " cluster from the registry that the operator's chart names. Otherwise a path"
-                + " relative to the file that holds this resource, which only the laptop sees."
-                + " `bucket:KEY`: an object of the warehouse's own object store, by its key below"
-                + " the prefix that the Warehouse names; on a laptop, a file below the folder"
-                + " `objects` of its data.")
+            "Location of the file. `bucket:KEY` is an object in the warehouse's object "
+                + "store, relative to the Warehouse's prefix; in standalone mode, a file "
+                + "under `objects` in the data directory. `npm:PACKAGE@VERSION/PATH` is a "
+                + "file in a pinned npm package; on Kubernetes it is fetched from the "
+                + "registry configured in the operator's chart. Any other value is a path "
+                + "relative to the file that defines this resource, and works only in "
+                + "standalone mode.")
         String source,
-    @JsonPropertyDescription("How it is written; by the ending of its name when absent.")
+    @JsonPropertyDescription("File format. Inferred from the file extension if omitted.")
         @Nullable LoadFormat format,
     @Size(max = Patterns.IDENTIFIER_MAX)
         @JsonPropertyDescription(
-            "Column that the file lacks and that is filled with the row's number, from 1: a key for"
-                + " data that comes without one.")
+            "Table column to fill with the row number, starting at 1. It must not be in"
+                + " the file. Use it as a primary key for data that has none.")
         @Nullable String rowNumberColumn,
     @Size(max = 10000)
         @JsonPropertyDescription(
-            "Columns of the file, in the order of the table's; by name when absent. For files"
-                + " without a header.")
+            "Table columns that the file's columns are loaded into, by position. Use it"
+                + " for files without a header. If omitted, columns are matched by name.")
         List<String> columns,
     @JsonPropertyDescription(
-            "How to read it, by the names of the COPY statement: `delimiter`, `header`,"
-                + " `nullstr`, `dateformat`.")
+            "Options for reading the file, named as in the COPY statement, such as "
+                + "`delimiter`, `header`, `nullstr` or `dateformat`.")
         Map<String, String> options,
     @Pattern("^[0-9a-f]{64}$")
-        @JsonPropertyDescription("SHA-256 of the file in hexadecimal; another content is refused.")
+        @JsonPropertyDescription(
+            "Expected SHA-256 checksum of the file, in hexadecimal. The load fails if it "
+                + "does not match.")
         @Nullable String sha256) {
 
   public LoadSource {

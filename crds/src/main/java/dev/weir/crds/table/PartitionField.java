@@ -16,17 +16,19 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "has(self.width) == (self.transform in ['Bucket', 'Truncate'])",
-    message = "width belongs to the transforms Bucket and Truncate, and they need it")
+    message = "width is required for the transforms Bucket and Truncate and not allowed for others")
 public record PartitionField(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("Column of the table.")
+        @JsonPropertyDescription("Name of the column to partition by.")
         String column,
-    @Default("Identity") @JsonPropertyDescription("How a value becomes that of its partition.")
+    @Default("Identity")
+        @JsonPropertyDescription(
+            "Iceberg transform that derives the partition value from the column.")
         PartitionTransform transform,
     @Min(1)
         @Max(1000000)
-        @JsonPropertyDescription("How many buckets (Bucket), or the width of a stripe (Truncate).")
+        @JsonPropertyDescription("Number of buckets for Bucket, or truncation width for Truncate.")
         @Nullable Integer width) {
 
   public PartitionField {

@@ -2,7 +2,7 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a value becomes that of its partition, as Iceberg defines it. */
+/** The Iceberg transforms that derive a partition value from a column value. */
 public enum PartitionTransform {
   @JsonProperty("Identity")
   IDENTITY,
@@ -14,10 +14,10 @@ public enum PartitionTransform {
   DAY,
   @JsonProperty("Hour")
   HOUR,
-  /** A hash into {@code width} buckets. */
+  /** Hashes the value into one of {@code width} buckets. */
   @JsonProperty("Bucket")
   BUCKET,
-  /** Cut to a multiple of {@code width}, or to {@code width} characters. */
+  /** Truncates a number to a multiple of {@code width}, or a string to {@code width} characters. */
   @JsonProperty("Truncate")
   TRUNCATE
 }

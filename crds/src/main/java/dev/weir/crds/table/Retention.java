@@ -8,20 +8,21 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** How long a table remembers what it was. */
+/** The retention policy for a table's snapshots and rows. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Retention(
     @Default("7")
         @Min(0)
         @Max(36500)
-        @JsonPropertyDescription("Days after which a snapshot may be forgotten.")
+        @JsonPropertyDescription("Age in days after which a snapshot may be expired.")
         Integer snapshotDays,
     @Default("10")
         @Min(1)
         @Max(100000)
-        @JsonPropertyDescription("Newest snapshots that are kept however old they are.")
+        @JsonPropertyDescription(
+            "Minimum number of most recent snapshots to retain, regardless of age.")
         Integer snapshotsMin,
-    @JsonPropertyDescription("Rows that are deleted by age; none when absent.")
+    @JsonPropertyDescription("Deletes rows by age. Not implemented yet.")
         @Nullable RowRetention rows) {
 
   public Retention {

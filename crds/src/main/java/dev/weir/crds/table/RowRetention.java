@@ -8,12 +8,15 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** Which rows are too old to keep. */
+/** A policy that deletes rows by age. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RowRetention(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("Date or timestamp column that says how old a row is.")
+        @JsonPropertyDescription("Date or timestamp column that determines a row's age.")
         String column,
-    @Required @Min(1) @Max(36500) @JsonPropertyDescription("Rows older than so many days go.")
+    @Required
+        @Min(1)
+        @Max(36500)
+        @JsonPropertyDescription("Age in days after which a row is deleted.")
         int days) {}

@@ -2,7 +2,7 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Which end comes first. */
+/** The direction of a sort field. */
 public enum SortDirection {
   @JsonProperty("Ascending")
   ASCENDING,

@@ -8,14 +8,14 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** One column of a sort order. Rows without a value come last. */
+/** One column of a sort order. NULL values sort last. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SortField(
     @Required
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("Column of the table.")
+        @JsonPropertyDescription("Name of the column to sort by.")
         String column,
-    @Default("Ascending") @JsonPropertyDescription("Which end comes first.")
+    @Default("Ascending") @JsonPropertyDescription("Sort direction. NULL values always sort last.")
         SortDirection direction) {
 
   public SortField {

@@ -5,15 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file that is to be loaded.
+ * One file to load into a table.
  *
- * @param source as the specification writes it; {@link TableStatus#loaded()} lists it afterwards
- * @param location where it is
- * @param format how it is written
- * @param rowNumberColumn column that is filled with the row's number; null: none
- * @param columns of the file; empty: by name
- * @param options of COPY
- * @param sha256 that the file must have; null: any
+ * @param source the source as written in the spec; {@link TableStatus#loaded()} lists it after the
+ *     load
+ * @param location the parsed source
+ * @param format the file format
+ * @param rowNumberColumn the column to fill with the row number; may be null
+ * @param columns the target columns in file order; empty to match by name
+ * @param options COPY options
+ * @param sha256 the expected checksum; null to skip the check
  */
 public record TableLoad(
     String source,

@@ -6,19 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Which files a table still lacks. Pure. */
+/** Determines which files of a Table's spec have not been loaded yet. */
 public final class TableLoads {
   private static final int WARNINGS_MAX = 50;
 
   private TableLoads() {}
 
   /**
-   * What is to be loaded, in order. Nothing when the table had rows before the first load: files
-   * fill an empty table and are never added to what somebody else wrote. A list that was
-   * interrupted goes on where it stopped.
+   * Returns the files that remain to be loaded, in order. An interrupted sequence resumes where it
+   * stopped. The list is empty if the table had rows before the first load: initial data is never
+   * added to rows from another source.
    *
-   * @param status of the last apply, with {@link TableStatus#loaded()} kept by whoever loads
-   * @throws WeirException BAD_REQUEST when a source cannot be understood
+   * @param status the status of the last apply, in which the loader maintains {@link
+   *     TableStatus#loaded()}
+   * @throws WeirException BAD_REQUEST if a source is invalid
    */
   public static List<TableLoad> pending(TableSpec spec, TableStatus status) {
     Long rows = status.rows();
@@ -35,7 +36,7 @@ public final class TableLoads {
     return loads;
   }
 
-  /** {@code status} after {@code load} has been committed. */
+  /** Returns {@code status} with {@code load} recorded as committed. */
   public static TableStatus loaded(TableStatus status, TableLoad load, List<String> warnings) {
     List<String> loaded = new ArrayList<>(status.loaded());
     loaded.add(load.source());
@@ -105,7 +106,7 @@ public final class TableLoads {
     }
     throw new WeirException(
         ErrorCode.BAD_REQUEST,
-        "the ending of " + name + " does not say how the file is written",
-        "give format: Parquet, Csv, Json or Xlsx");
+        "cannot infer the format of " + name + " from its extension",
+        "set format to Parquet, Csv, Json or Xlsx");
   }
 }

@@ -15,73 +15,87 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A table as it is wanted. */
+/** The desired state of a Table. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self.primaryKey.all(k, self.columns.exists(c, c.name == k))",
-    message = "primaryKey names a column that is not among columns")
+    message = "primaryKey references a column that is not defined in columns")
 @ValidationRule(
     value = "self.primaryKey.all(k, self.primaryKey.exists_one(o, o == k))",
-    message = "primaryKey names a column twice")
+    message = "primaryKey must not contain duplicates")
 @ValidationRule(
     value =
         "!has(self.sortOrder) || self.sortOrder.all(s, self.columns.exists(c, c.name == s.column))",
-    message = "sortOrder names a column that is not among columns")
+    message = "sortOrder references a column that is not defined in columns")
 @ValidationRule(
     value =
         "!has(self.partitioning) || self.partitioning.all(p, self.columns.exists(c, c.name =="
             + " p.column))",
-    message = "partitioning names a column that is not among columns")
+    message = "partitioning references a column that is not defined in columns")
 @ValidationRule(
     value = "self.primaryKey == oldSelf.primaryKey",
-    message = "primaryKey cannot be changed; make a new table and copy the rows")
+    message = "primaryKey cannot be changed; create a new table and copy the rows")
 @ValidationRule(
     value =
         "self.__namespace__ == oldSelf.__namespace__ && (has(self.tableName) == has(oldSelf.tableName)) &&"
             + " (!has(self.tableName) || self.tableName == oldSelf.tableName)",
-    message = "namespace and tableName cannot be changed; the data would stay behind")
+    message = "namespace and tableName cannot be changed, because the data would not be moved")
 public record TableSpec(
     @Required @JsonPropertyDescription("The Warehouse that holds the table.")
         ObjectRef warehouseRef,
     @Default("default")
         @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("SQL namespace of the table; made when it is not there.")
+        @JsonPropertyDescription(
+            "SQL namespace of the table. Created if it does not exist. Immutable.")
         String namespace,
     @Size(min = 1, max = Patterns.IDENTIFIER_MAX)
-        @JsonPropertyDescription("SQL name of the table; the name of the resource when absent.")
+        @JsonPropertyDescription("SQL name of the table. Defaults to the resource name. Immutable.")
         @Nullable String tableName,
-    @Size(max = 10000) @JsonPropertyDescription("What a row of it is.")
+    @Size(max = 10000) @JsonPropertyDescription("Description of the table, shown in the catalog.")
         @Nullable String description,
     @Required
         @Size(min = 1, max = 2000)
         @JsonPropertyDescription(
-            "In order. One that is added here is added to the table; one that is removed or"
-                + " retyped is refused, because data would be lost.")
+            "Columns of the table, in order. Adding a nullable column here adds it to "
+                + "the table. Removing a column or changing its type is rejected, because "
+                + "data would be lost.")
         List<Column> columns,
     @Required
         @Size(min = 1, max = 16)
-        @JsonPropertyDescription("Columns that tell rows apart; files are sorted by them.")
+        @JsonPropertyDescription(
+            "Columns that uniquely identify a row. Data files are sorted by them unless "
+                + "`sortOrder` is set. Immutable.")
         List<@Size(min = 1, max = Patterns.IDENTIFIER_MAX) String> primaryKey,
-    @Size(max = 16) @JsonPropertyDescription("Order inside files; the primary key when absent.")
+    @Size(max = 16)
+        @JsonPropertyDescription(
+            "Sort order of rows within data files. Defaults to the primary key.")
         List<SortField> sortOrder,
-    @Size(max = 8) @JsonPropertyDescription("How files are split; not at all when absent.")
+    @Size(max = 8)
+        @JsonPropertyDescription(
+            "Partition fields of the table. If omitted, the table is not partitioned.")
         List<PartitionField> partitioning,
-    @JsonPropertyDescription("How long old snapshots and old rows stay.") Retention retention,
+    @JsonPropertyDescription("Retention of old snapshots and rows.") Retention retention,
     @Default("500000000")
         @Min(1000000)
         @Max(10000000000d)
-        @JsonPropertyDescription("Compressed size that compaction aims at.")
+        @JsonPropertyDescription("Target size of data files after compaction, in compressed bytes.")
         Long targetFileSizeBytes,
     @Default("122880")
         @Min(2048)
         @Max(10000000)
-        @JsonPropertyDescription("Rows of a row group; fewer make look-ups by key cheaper.")
+        @JsonPropertyDescription(
+            "Number of rows per Parquet row group. Smaller row groups make key lookups "
+                + "cheaper.")
         Integer rowGroupRows,
     @Default("Retain")
-        @JsonPropertyDescription("What becomes of the data when this resource is deleted.")
+        @JsonPropertyDescription(
+            "Whether the table and its data are kept (Retain) or dropped (Delete) when this"
+                + " resource is deleted.")
         DeletionPolicy deletionPolicy,
     @Size(max = 1000)
-        @JsonPropertyDescription("Files that fill the table while it is empty; loaded once.")
+        @JsonPropertyDescription(
+            "Files with initial data. Each is loaded once, and only if the table was empty "
+                + "before the first load.")
         List<LoadSource> load) {
 
   public TableSpec {

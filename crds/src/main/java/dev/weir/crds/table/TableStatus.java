@@ -8,22 +8,25 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a table. */
+/** The observed state of a Table. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableStatus(
-    @JsonPropertyDescription("`Ready`, `Accepted`, `ResolvedRefs`.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("`namespace.table`, as SQL names it.") @Nullable String table,
-    @JsonPropertyDescription("Identity of the table in the catalog.") @Nullable String uuid,
-    @JsonPropertyDescription("Rows of the current snapshot.") @Nullable Long rows,
-    @JsonPropertyDescription("Compressed bytes of its data files.") @Nullable Long bytes,
-    @JsonPropertyDescription("Its data files.") @Nullable Integer files,
-    @JsonPropertyDescription("Sources of `load` that were loaded.") List<String> loaded,
+    @JsonPropertyDescription("Qualified SQL name of the table: `namespace.table`.")
+        @Nullable String table,
+    @JsonPropertyDescription("UUID of the table in the catalog.") @Nullable String uuid,
+    @JsonPropertyDescription("Number of rows in the current snapshot.") @Nullable Long rows,
+    @JsonPropertyDescription("Total compressed size of the data files, in bytes.")
+        @Nullable Long bytes,
+    @JsonPropertyDescription("Number of data files.") @Nullable Integer files,
+    @JsonPropertyDescription("Sources from `spec.load` that have been loaded.") List<String> loaded,
     @JsonPropertyDescription(
             "Warnings of those loads, such as rounded values, each after its source. At most 50.")
         List<String> warnings,
-    @JsonPropertyDescription("The last failure.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {
 
   public TableStatus {

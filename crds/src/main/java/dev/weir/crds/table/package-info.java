@@ -1,4 +1,4 @@
-/** The kind Table. */
+/** The Table custom resource. */
 @NullMarked
 package dev.weir.crds.table;
 

@@ -21,12 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates {@code x-kubernetes-validations} of a schema as the API server does: each rule on every
- * value that its schema describes; a rule that mentions {@code oldSelf} only when there was one.
- * Thread-safe.
+ * Evaluates a schema's {@code x-kubernetes-validations} rules as the API server does. Each rule
+ * runs on every value that its schema describes; a rule that uses {@code oldSelf} runs only if an
+ * old value exists. Thread-safe.
  */
 final class CelRules {
-  /** Words that CEL keeps for itself; Kubernetes puts underscores around fields called so. */
+  /** CEL's reserved words. Kubernetes escapes fields with these names as {@code __name__}. */
   private static final Set<String> RESERVED =
       Set.of(
           "true",
@@ -62,7 +62,10 @@ final class CelRules {
 
   private CelRules() {}
 
-  /** What {@code value}, which fits {@code schema}, breaks; {@code old} is null for a new one. */
+  /**
+   * Returns the rule violations of {@code value}, which must conform to {@code schema}. {@code old}
+   * is null for a new resource.
+   */
   static List<Problem> check(JsonNode value, @Nullable JsonNode old, JsonNode schema) {
     List<Problem> problems = new ArrayList<>();
     walk("", value, old, schema, problems);
@@ -92,7 +95,7 @@ final class CelRules {
       }
     } else if (value instanceof ArrayNode array) {
       for (int i = 0; i < array.size(); i++) {
-        // The lists of Weir are atomic: there is no telling which old entry was this one.
+        // Weir's lists are atomic, so an item cannot be correlated with an old item.
         walk(Paths.item(path, i), array.get(i), null, schema.path("items"), problems);
       }
     }
@@ -106,7 +109,7 @@ final class CelRules {
     try {
       return Boolean.TRUE.equals(PROGRAMS.computeIfAbsent(rule, CelRules::compile).eval(variables));
     } catch (CelEvaluationException e) {
-      throw new IllegalStateException("rule cannot be evaluated: " + rule, e);
+      throw new IllegalStateException("cannot evaluate CEL rule: " + rule, e);
     }
   }
 
@@ -114,7 +117,7 @@ final class CelRules {
     try {
       return RUNTIME.createProgram(COMPILER.compile(rule).getAst());
     } catch (CelValidationException | CelEvaluationException e) {
-      throw new IllegalStateException("rule cannot be compiled: " + rule, e);
+      throw new IllegalStateException("cannot compile CEL rule: " + rule, e);
     }
   }
 

@@ -27,8 +27,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules that a schema cannot hold, because they would cost the API server too much or belong to one
- * type of chart. In a cluster they show as {@code Accepted=False}.
+ * Validation rules that are not in the CRD schema, because they would exceed the API server's cost
+ * budget or apply to only one chart type. On Kubernetes, violations appear as {@code
+ * Accepted=False}.
  */
 final class ContentRules {
 
@@ -57,14 +58,15 @@ final class ContentRules {
         problems.add(
             Problem.of(
                 path + ".tab",
-                "\"" + chart.tab() + "\" is not among tabs",
+                "\"" + chart.tab() + "\" is not defined in tabs",
                 Suggestion.hint(chart.tab(), tabs).orElse(null)));
       }
     }
     for (int i = 0; i < tabs.size(); i++) {
       if (tabs.indexOf(tabs.get(i)) < i) {
         problems.add(
-            Problem.of(Paths.item("spec.tabs", i), "\"" + tabs.get(i) + "\" is there twice", null));
+            Problem.of(
+                Paths.item("spec.tabs", i), "duplicate tab name \"" + tabs.get(i) + "\"", null));
       }
     }
     for (int i = 0; i < spec.filters().size(); i++) {
@@ -81,11 +83,11 @@ final class ContentRules {
     boolean bounds = filter.initial().min() != null || filter.initial().max() != null;
     if (values && bounds) {
       problems.add(
-          Problem.of(path + ".default", "a Values filter has values, no min or max", null));
+          Problem.of(path + ".default", "a Values filter accepts values, not min or max", null));
     }
     if (!values && !filter.initial().values().isEmpty()) {
       problems.add(
-          Problem.of(path + ".default", "a range filter has min and max, no values", null));
+          Problem.of(path + ".default", "a range filter accepts min and max, not values", null));
     }
   }
 
@@ -142,7 +144,7 @@ final class ContentRules {
         .ifPresent(
             what ->
                 problems.add(
-                    Problem.of(path + ".encoding", "this type of chart needs " + what, null)));
+                    Problem.of(path + ".encoding", "this chart type requires " + what, null)));
   }
 
   private static Optional<String> missing(ChartType type, Encoding encoding) {
@@ -152,13 +154,14 @@ final class ContentRules {
       case BIG_NUMBER -> need(encoding.value() != null, "value");
       case HEAT_MAP, SANKEY, PIVOT_TABLE ->
           need(xAndY && encoding.value() != null, "x, y and value");
-      case POINT_MAP -> need(xAndY, "x, the longitude, and y, the latitude");
+      case POINT_MAP -> need(xAndY, "x (longitude) and y (latitude)");
       case PIE, CALENDAR, FUNNEL, TREEMAP, REGION_MAP ->
           need(encoding.x() != null && encoding.value() != null, "x and value");
       case BOX_PLOT ->
           need(
               encoding.x() != null && encoding.y().size() == BOX_COLUMNS,
-              "x and five columns in y: lowest, first quartile, median, third quartile, highest");
+              "x and five columns in y: minimum, first quartile, median, third "
+                  + "quartile, maximum");
       case TIME_SERIES, LINE, AREA, BAR, HISTOGRAM, SCATTER -> need(xAndY, "x and y");
     };
   }

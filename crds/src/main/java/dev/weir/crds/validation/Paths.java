@@ -1,6 +1,6 @@
 package dev.weir.crds.validation;
 
-/** Paths of fields as they are written in messages: {@code spec.charts[2].type}. */
+/** Builds field paths for messages, such as {@code spec.charts[2].type}. */
 public final class Paths {
 
   private Paths() {}

@@ -4,42 +4,47 @@ import dev.weir.contracts.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is wrong in a resource.
+ * A validation error in a resource.
  *
- * @param place where in the file; null when the resource did not come from one
- * @param path of the field, {@code spec.charts[2].tpye}; empty when it is about the whole document
- * @param message what is wrong
- * @param hint what to do; null when the message says it
- * @param code of its kind; INVALID_RESOURCE unless somebody decides by another one
+ * @param place the location in the file; null if the resource did not come from a file
+ * @param path path of the field, such as {@code spec.charts[2].tpye}; empty if the problem concerns
+ *     the whole document
+ * @param message description of the problem
+ * @param hint how to fix it; null if the message already makes that clear
+ * @param code INVALID_RESOURCE, unless callers need to distinguish the problem by a more specific
+ *     code
  */
 public record Problem(
     @Nullable Place place, String path, String message, @Nullable String hint, ErrorCode code) {
 
-  /** An INVALID_RESOURCE. */
+  /** Creates a problem with code INVALID_RESOURCE. */
   public Problem(@Nullable Place place, String path, String message, @Nullable String hint) {
     this(place, path, message, hint, ErrorCode.INVALID_RESOURCE);
   }
 
   /**
-   * A place in a file.
+   * A location in a file.
    *
-   * @param source name of the file, as the user gave it
-   * @param document from 1
-   * @param line from 1; 0 when it is not known
+   * @param source the file name as the user specified it
+   * @param document 1-based document number
+   * @param line 1-based line number; 0 if unknown
    */
   public record Place(String source, int document, int line) {}
 
-  /** A problem of a resource that did not come from a file. */
+  /** Creates a problem without a file location. */
   public static Problem of(String path, String message, @Nullable String hint) {
     return new Problem(null, path, message, hint);
   }
 
-  /** The same with a table that is not there, which may yet be made. */
+  /** Returns a copy with code TABLE_NOT_FOUND, for a table that may still be created. */
   public Problem withMissingTable() {
     return new Problem(place, path, message, hint, ErrorCode.TABLE_NOT_FOUND);
   }
 
-  /** One line: {@code flights.yaml, document 2, line 31: spec.title: missing; …}. */
+  /**
+   * Formats the problem on one line, such as {@code flights.yaml, document 2, line 31: spec.title:
+   * missing; …}.
+   */
   public String text() {
     StringBuilder text = new StringBuilder();
     if (place != null) {

@@ -5,14 +5,14 @@ import dev.weir.contracts.error.WeirException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Many problems in one message. */
+/** Combines validation problems into one message or exception. */
 public final class Problems {
-  /** Problems that are written out; the rest is counted. */
+  /** Maximum number of problems listed in a message. The rest are only counted. */
   public static final int SHOWN_MAX = 50;
 
   private Problems() {}
 
-  /** One line for each, the first {@value #SHOWN_MAX}. */
+  /** Formats the first {@value #SHOWN_MAX} problems, one per line. */
   public static String text(List<Problem> problems) {
     String shown =
         problems.stream().limit(SHOWN_MAX).map(Problem::text).collect(Collectors.joining("\n"));
@@ -21,14 +21,15 @@ public final class Problems {
   }
 
   /**
-   * {@link #text} with the code that all problems have, INVALID_RESOURCE when they differ: so a
-   * caller knows when nothing is wrong but that tables are not there (yet).
+   * Returns an exception with the {@link #text} of the problems. Its code is their common code, or
+   * INVALID_RESOURCE if they differ, so that a caller can tell when missing tables are the only
+   * problem.
    */
   public static WeirException toException(List<Problem> problems) {
     List<ErrorCode> codes = problems.stream().map(Problem::code).distinct().toList();
     return new WeirException(
         codes.size() == 1 ? codes.getFirst() : ErrorCode.INVALID_RESOURCE,
         text(problems),
-        "correct what is named and apply it again");
+        "fix the listed problems and apply the resource again");
   }
 }

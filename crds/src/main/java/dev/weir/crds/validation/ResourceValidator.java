@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a resource is right by itself, with the verdict that the API server gives: its schema
- * first and, when that holds, the rules in the schema; then what no schema can say. Pure and
- * thread-safe.
+ * Validates a resource in isolation, with the same verdict as the API server. Checks the schema
+ * first and, if it passes, the CEL rules and then the rules that a schema cannot express.
+ * Thread-safe.
  */
 public final class ResourceValidator {
   private static final ObjectMapper MAPPER =
@@ -22,15 +22,15 @@ public final class ResourceValidator {
 
   private ResourceValidator() {}
 
-  /** What is wrong with a new resource; empty when nothing is. */
+  /** Returns the problems of a new resource; empty if it is valid. */
   public static List<Problem> validate(WeirResource<?, ?> resource) {
     return validateChange(resource, null);
   }
 
   /**
-   * What is wrong with a resource that replaces another.
+   * Returns the problems of an updated resource.
    *
-   * @param old what is stored; null for a new one
+   * @param old the stored resource; null for a new resource
    */
   public static List<Problem> validateChange(
       WeirResource<?, ?> resource, @Nullable WeirResource<?, ?> old) {
@@ -45,7 +45,7 @@ public final class ResourceValidator {
     return problems;
   }
 
-  /** What the schema says of a document, which is completed with the defaults. */
+  /** Validates a document against the schema and fills in the defaults in place. */
   public static List<Problem> validateTree(Kind kind, ObjectNode tree) {
     return SchemaChecker.check(tree, Schemas.of(kind));
   }
