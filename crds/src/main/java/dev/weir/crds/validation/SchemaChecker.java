@@ -14,15 +14,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a document against a structural schema as the API server does, and puts the defaults in. A
- * field that is null is treated as left out. One for each document.
+ * Validates a document against a structural schema as the API server does, and fills in the
+ * defaults. A null field is treated as omitted. Use one instance per document.
  */
 final class SchemaChecker {
   private final List<Problem> problems = new ArrayList<>();
 
   private SchemaChecker() {}
 
-  /** Checks and completes {@code value}; the problems carry no place. */
+  /**
+   * Validates {@code value} and fills in its defaults. The returned problems have no file location.
+   */
   static List<Problem> check(ObjectNode value, JsonNode schema) {
     SchemaChecker checker = new SchemaChecker();
     checker.checkObject("", value, schema);
@@ -32,7 +34,7 @@ final class SchemaChecker {
   private void check(String path, JsonNode value, JsonNode schema) {
     String type = schema.path("type").asText("");
     if (schema.path("x-kubernetes-int-or-string").asBoolean()) {
-      require(path, value.isTextual() || value.isIntegralNumber(), value, "text or an integer");
+      require(path, value.isTextual() || value.isIntegralNumber(), value, "a string or an integer");
       return;
     }
     switch (type) {
@@ -41,7 +43,7 @@ final class SchemaChecker {
           checkObject(path, object, schema);
         } else if (value.isTextual() && schema.path("required").size() == 1) {
           String field = schema.path("required").get(0).asText();
-          add(path, "is text, not a map", "write {" + field + ": " + quote(value.asText()) + "}");
+          add(path, "is a string, not a map", "use {" + field + ": " + quote(value.asText()) + "}");
         } else {
           wrongType(path, value, "a map");
         }
@@ -54,11 +56,11 @@ final class SchemaChecker {
         }
       }
       case "string" -> {
-        if (require(path, value.isTextual(), value, "text")) {
+        if (require(path, value.isTextual(), value, "a string")) {
           checkText(path, value.textValue(), schema);
         }
       }
-      case "boolean" -> require(path, value.isBoolean(), value, "true or false");
+      case "boolean" -> require(path, value.isBoolean(), value, "a boolean");
       case "integer" -> {
         if (require(path, value.isIntegralNumber(), value, "an integer")) {
           checkRange(path, value, schema);
@@ -69,7 +71,7 @@ final class SchemaChecker {
           checkRange(path, value, schema);
         }
       }
-      default -> {} // any value
+      default -> {} // An untyped schema accepts any value.
     }
   }
 
@@ -163,7 +165,7 @@ final class SchemaChecker {
     for (Iterator<String> names = properties.fieldNames(); names.hasNext(); ) {
       known.add(names.next());
     }
-    String others = known.isEmpty() ? null : "known are " + String.join(", ", known);
+    String others = known.isEmpty() ? null : "valid fields are " + String.join(", ", known);
     add(path, "unknown field", Suggestion.hint(name, known).orElse(others));
   }
 
@@ -179,12 +181,12 @@ final class SchemaChecker {
         switch (value.getNodeType()) {
           case OBJECT -> "a map";
           case ARRAY -> "a list";
-          case BOOLEAN -> value.asText() + ", true or false";
+          case BOOLEAN -> "the boolean " + value.asText();
           case NUMBER -> "the number " + value.asText();
-          default -> "text";
+          default -> "a string";
         };
-    boolean quotable = wanted.startsWith("text") && value.isValueNode();
-    add(path, "is " + is + ", not " + wanted, quotable ? "put it in quotes" : null);
+    boolean quotable = wanted.startsWith("a string") && value.isValueNode();
+    add(path, "is " + is + ", not " + wanted, quotable ? "enclose the value in quotes" : null);
   }
 
   private static @Nullable String descriptionOf(JsonNode properties, JsonNode name) {

@@ -14,8 +14,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The schema of each kind, read from the very CRD that a cluster would be given, so that the laptop
- * and the API server accept and refuse the same. Thread-safe.
+ * Provides the schema of each kind. It is read from the same CRD that is installed on Kubernetes,
+ * so that standalone mode and the API server accept the same resources. Thread-safe.
  */
 public final class Schemas {
   private static final String FOLDER = "/weir/crds/";
@@ -23,7 +23,7 @@ public final class Schemas {
 
   private Schemas() {}
 
-  /** The whole CustomResourceDefinition, as YAML. */
+  /** Returns the complete CustomResourceDefinition as YAML. */
   public static String crdYaml(Kind kind) {
     String file = FOLDER + kind.plural() + "." + ApiGroup.NAME + ".yaml";
     try (InputStream in = Schemas.class.getResourceAsStream(file)) {
@@ -37,8 +37,9 @@ public final class Schemas {
   }
 
   /**
-   * The OpenAPI schema of the kind with that of {@code metadata}, which a CRD leaves out, and
-   * without the status that an API server gives to what nobody has looked at. Not to be changed.
+   * Returns the kind's OpenAPI schema, which callers must not modify. It adds the schema of {@code
+   * metadata}, which a CRD omits, and removes the default status that the API server gives to
+   * unreconciled resources.
    */
   public static JsonNode of(Kind kind) {
     synchronized (SCHEMAS) {

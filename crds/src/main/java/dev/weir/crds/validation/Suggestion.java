@@ -5,19 +5,25 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
-/** The name that somebody may have meant. Optimal string alignment distance, case ignored. */
+/**
+ * Suggests the intended name for a misspelled one, using the case-insensitive optimal string
+ * alignment distance.
+ */
 public final class Suggestion {
 
   private static final DamerauLevenshteinDistance DISTANCE = new DamerauLevenshteinDistance();
 
   private Suggestion() {}
 
-  /** {@code did you mean "type"?}, or nothing when no name is near. */
+  /** Returns a hint such as {@code did you mean "type"?}, or empty if no name is close. */
   public static Optional<String> hint(String given, Collection<String> known) {
     return nearest(given, known).map(name -> "did you mean \"" + name + "\"?");
   }
 
-  /** The nearest name within a third of its length; the first of {@code known} among equals. */
+  /**
+   * Returns the closest name whose distance is at most a third of the name length. On a tie, the
+   * first in {@code known} wins.
+   */
   public static Optional<String> nearest(String given, Collection<String> known) {
     String best = null;
     int bestDistance = Integer.MAX_VALUE;

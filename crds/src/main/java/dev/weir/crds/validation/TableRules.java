@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What no schema can say of a table. */
+/** Validation rules for tables that the CRD schema cannot express. */
 final class TableRules {
 
   private TableRules() {}
@@ -25,7 +25,9 @@ final class TableRules {
         problems.add(
             Problem.of(
                 Paths.item("spec.columns", i) + ".name",
-                "\"" + column.name() + "\" is there already; case does not tell two names apart",
+                "duplicate column name \""
+                    + column.name()
+                    + "\"; column names are case-insensitive",
                 null));
       }
     }
@@ -47,7 +49,7 @@ final class TableRules {
       problems.add(
           Problem.of(
               path + ".rowNumberColumn",
-              "\"" + source.rowNumberColumn() + "\" is not among columns",
+              "\"" + source.rowNumberColumn() + "\" is not defined in columns",
               Suggestion.hint(source.rowNumberColumn(), columns).orElse(null)));
     }
   }

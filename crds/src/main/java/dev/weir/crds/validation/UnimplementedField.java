@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A field, or a value of a field, that the schema accepts and this version does not implement.
+ * A field, or a value of a field, that the schema accepts but this version does not implement.
  *
- * <p>{@link #ALL} is the only list of them. It yields the warnings of the admission webhook and of
- * {@code weir apply}, the conditions, and the exemptions of the tests that require every other
+ * <p>{@link #ALL} is the only list of them. It drives the warnings of the admission webhook and of
+ * {@code weir apply}, the conditions, and the exemptions from the tests that require every other
  * field to be read. Remove an entry when its feature is implemented.
  *
- * @param type of the resource
- * @param path of the field that the message names
- * @param effect on a resource that uses it
- * @param advice what is missing, and what to do instead
- * @param used whether a resource uses it
- * @param unread paths of the fields that nothing reads for this reason, with all fields below them
+ * @param type the resource class
+ * @param path the field path shown in the message
+ * @param effect the effect on a resource that uses the field
+ * @param advice the missing feature and the alternative to use
+ * @param used tests whether a resource uses the field
+ * @param unread paths of the fields, including their subfields, that no code reads for this reason
  */
 public record UnimplementedField<R extends WeirResource<?, ?>>(
     Class<R> type,
@@ -36,7 +36,7 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
     Predicate<R> used,
     List<String> unread) {
 
-  /** What happens to a resource that uses an unimplemented field. */
+  /** The effect on a resource that uses an unimplemented field. */
   public enum Effect {
     /** The rest of the resource is applied. */
     IGNORED("it is ignored"),
@@ -107,12 +107,15 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
               connection -> !connection.getSpec().readOnly(),
               List.of("spec.readOnly")));
 
-  /** One line for each unimplemented field that a resource uses. */
+  /** Returns one warning for each unimplemented field that a resource uses. */
   public static List<String> warnings(WeirResource<?, ?> resource) {
     return usedBy(resource).map(UnimplementedField::message).toList();
   }
 
-  /** The warnings about the fields that prevent a resource from being applied, if there are any. */
+  /**
+   * Returns the warnings about the fields that prevent a resource from being applied, if there are
+   * any.
+   */
   public static Optional<String> blocking(WeirResource<?, ?> resource) {
     return Optional.of(
             usedBy(resource)
@@ -122,13 +125,15 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
         .filter(text -> !text.isEmpty());
   }
 
-  /** The message of the condition {@code Accepted} of a valid resource, with its warnings. */
+  /**
+   * Returns the message of a valid resource's {@code Accepted} condition, including its warnings.
+   */
   public static String acceptedMessage(WeirResource<?, ?> resource) {
     return Stream.concat(Stream.of("the specification is valid"), warnings(resource).stream())
         .collect(Collectors.joining("; "));
   }
 
-  /** Whether the list exempts a field of a kind from being read. */
+  /** Returns whether a field is exempt from the tests that require every field to be read. */
   public static boolean isUnread(Class<?> type, String path) {
     return ALL.stream()
         .filter(field -> field.type == type)

@@ -1,4 +1,4 @@
-/** Whether a resource is right by itself: its schema, the rules of the schema, and a few more. */
+/** Validates resources in isolation: the schema, its CEL rules, and additional rules in Java. */
 @NullMarked
 package dev.weir.crds.validation;
 

@@ -9,20 +9,23 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** Who may sign in. */
+/** The authentication settings of a warehouse. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Auth(
     @JsonPropertyDescription(
-            "Token of the first administrator; made and stored in a Secret when absent.")
+            "Secret key that holds the first administrator's token. If omitted, a token"
+                + " is generated and stored in a Secret.")
         @Nullable SecretKeyRef adminTokenSecretRef,
     @JsonPropertyDescription(
-            "Signing in through an OpenID Connect provider; by token only when absent.")
+            "Sign-in through an OpenID Connect provider. Not implemented yet; users "
+                + "sign in with tokens.")
         @Nullable Oidc oidc,
     @Default("12h")
         @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
         @Size(min = 2, max = 32)
         @JsonPropertyDescription(
-            "How long a session of the web app lasts; `0s` selects 30 days. A change applies to later sign-ins.")
+            "Lifetime of a web app session; `0s` selects 30 days. A change applies to "
+                + "later sign-ins.")
         String sessionLifetime) {
 
   public Auth {

@@ -5,9 +5,12 @@ import io.fabric8.generator.annotation.Required;
 
 /** An optional component that a Warehouse runs without. */
 public record DisabledComponent(
-    @Required @JsonPropertyDescription("`redis`, `worker`, `search`, `mail` or `ingress`.")
+    @Required
+        @JsonPropertyDescription(
+            "Name of the component: `redis`, `worker`, `search`, `mail` or `ingress`.")
         String name,
-    @Required @JsonPropertyDescription("The features that are unavailable without it.")
+    @Required @JsonPropertyDescription("The features that are unavailable without the component.")
         String disables,
-    @Required @JsonPropertyDescription("The field or environment variable that enables it.")
+    @Required
+        @JsonPropertyDescription("The field or environment variable that enables the component.")
         String enableWith) {}

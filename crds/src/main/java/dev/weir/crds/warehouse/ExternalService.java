@@ -7,14 +7,16 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** A service that is there already. */
+/** An existing service that the operator does not manage. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ExternalService(
     @Required
         @Size(min = 1, max = 2000)
         @JsonPropertyDescription(
-            "`redis://…`, `jdbc:postgresql://…`, `https://…`; without user and password.")
+            "URL of the service without credentials, such as `redis://…`, "
+                + "`jdbc:postgresql://…` or `https://…`.")
         String url,
     @JsonPropertyDescription(
-            "Secret with the keys `username` and `password`, and `ca.crt` where it has a CA of its own.")
+            "Secret with the keys `username` and `password`, and `ca.crt` if the "
+                + "service uses a private CA.")
         @Nullable ObjectRef secretRef) {}

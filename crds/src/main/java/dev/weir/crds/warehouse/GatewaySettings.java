@@ -8,16 +8,19 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 
-/** The door for SQL. Always on and small. */
+/** Settings of the SQL gateway, a small component that is always running. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record GatewaySettings(
-    @Default("1") @Min(1) @Max(50) @JsonPropertyDescription("Pods.") Integer replicas,
+    @Default("1") @Min(1) @Max(50) @JsonPropertyDescription("Number of gateway pods.")
+        Integer replicas,
     @Default("50000000")
         @Min(0)
         @Max(100000000000d)
-        @JsonPropertyDescription("Size of the result cache of each gateway; 0 disables the cache.")
+        @JsonPropertyDescription(
+            "Size of each gateway's result cache in bytes; 0 disables the cache.")
         Long resultCacheBytesMax,
-    @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
+    @JsonPropertyDescription("Resources, scheduling and metadata of the gateway pods.")
+        PodSettings pod) {
 
   public GatewaySettings {
     replicas = Copies.orElse(replicas, 1);

@@ -8,17 +8,19 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which build of Weir runs. */
+/** The container image of Weir's components. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Image(
     @Size(max = 500)
-        @JsonPropertyDescription("Image without tag; that of the operator when absent.")
+        @JsonPropertyDescription(
+            "Image repository, without a tag. Defaults to the operator's repository.")
         @Nullable String repository,
     @Size(max = 128)
         @JsonPropertyDescription(
-            "Version; that of the operator when absent. Changing it rolls every part.")
+            "Image tag. Defaults to the operator's version. Changing it starts a "
+                + "rolling update of all components.")
         @Nullable String tag,
-    @Size(max = 20) @JsonPropertyDescription("Secrets for pulling it.")
+    @Size(max = 20) @JsonPropertyDescription("Image pull Secrets.")
         List<ObjectRef> pullSecretRefs) {
 
   public Image {

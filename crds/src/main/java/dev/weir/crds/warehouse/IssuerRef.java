@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** An issuer of cert-manager. */
+/** A reference to a cert-manager issuer. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record IssuerRef(
     @Required
@@ -19,11 +19,12 @@ public record IssuerRef(
         String name,
     @Default("Issuer")
         @Size(min = 1, max = 63)
-        @JsonPropertyDescription("Issuer, in the same namespace, or ClusterIssuer.")
+        @JsonPropertyDescription(
+            "Kind of the issuer: Issuer (in the same namespace) or ClusterIssuer.")
         String kind,
     @Default("cert-manager.io")
         @Size(min = 1, max = 253)
-        @JsonPropertyDescription("API group of the kind; that of another program for its issuers.")
+        @JsonPropertyDescription("API group of the issuer. Change it only for external issuers.")
         String group) {
 
   public IssuerRef {

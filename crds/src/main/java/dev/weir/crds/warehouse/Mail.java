@@ -14,12 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** The SMTP server through which reports are sent. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Mail(
-    @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Host name.") String host,
-    @Default("587") @Min(1) @Max(65535) @JsonPropertyDescription("Port.") Integer port,
-    @Default("true") @JsonPropertyDescription("Refuse to send without TLS.") Boolean startTls,
-    @Required @Size(min = 3, max = 320) @JsonPropertyDescription("Sender of every mail.")
+    @Required @Size(min = 1, max = 253) @JsonPropertyDescription("Host name of the SMTP server.")
+        String host,
+    @Default("587") @Min(1) @Max(65535) @JsonPropertyDescription("Port of the SMTP server.")
+        Integer port,
+    @Default("true") @JsonPropertyDescription("Whether TLS is required for sending email.")
+        Boolean startTls,
+    @Required @Size(min = 3, max = 320) @JsonPropertyDescription("Sender address of all emails.")
         String from,
-    @JsonPropertyDescription("Secret with `username` and `password`, or OAuth2 keys.")
+    @JsonPropertyDescription(
+            "Secret with the SMTP credentials: the keys `username` and `password`, or OAuth2 "
+                + "keys.")
         @Nullable ObjectRef secretRef) {
 
   public Mail {

@@ -9,18 +9,20 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** A service that the operator runs. */
+/** A service that the operator deploys and manages. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ManagedService(
     @Default("8Gi")
         @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
-        @JsonPropertyDescription("Its disk.")
+        @JsonPropertyDescription("Size of the service's persistent volume.")
         String size,
     @Size(max = 253)
-        @JsonPropertyDescription("Storage class of the disk; the default one when absent.")
+        @JsonPropertyDescription(
+            "StorageClass of the volume. Defaults to the cluster's default class.")
         @Nullable String storageClassName,
-    @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
+    @JsonPropertyDescription("Resources, scheduling and metadata of the service's pod.")
+        PodSettings pod) {
 
   public ManagedService {
     size = Copies.orElse(size, "8Gi");

@@ -12,27 +12,30 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** An object store that the operator runs (MinIO). */
+/** A MinIO object store that the operator deploys and manages. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self.replicas == 1 || self.replicas >= 4",
     message =
-        "replicas must be 1, or 4 and more: with 2 or 3 the object store cannot repair itself")
+        "replicas must be 1 or at least 4: with 2 or 3, the object store cannot repair " + "itself")
 public record ManagedStorage(
     @Default("1")
         @Min(1)
         @Max(32)
-        @JsonPropertyDescription("Pods; 1, or 4 and more for redundancy.")
+        @JsonPropertyDescription(
+            "Number of object store pods: 1, or at least 4 for redundancy. Immutable.")
         Integer replicas,
     @Default("20Gi")
         @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
-        @JsonPropertyDescription("Disk of each pod.")
+        @JsonPropertyDescription("Size of each pod's persistent volume.")
         String size,
     @Size(max = 253)
-        @JsonPropertyDescription("Storage class of the disks; the default one when absent.")
+        @JsonPropertyDescription(
+            "StorageClass of the volumes. Defaults to the cluster's default class.")
         @Nullable String storageClassName,
-    @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
+    @JsonPropertyDescription("Resources, scheduling and metadata of the object store pods.")
+        PodSettings pod) {
 
   public ManagedStorage {
     replicas = Copies.orElse(replicas, 1);

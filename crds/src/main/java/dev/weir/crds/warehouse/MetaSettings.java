@@ -12,24 +12,28 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** The catalog and who may do what; a Raft group. */
+/** Settings of meta, the Raft group that stores the catalog and access control. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self.replicas in [1, 3, 5]",
-    message =
-        "replicas must be 1, 3 or 5: an even group tolerates no more failures than the odd one below it")
+    message = "replicas must be 1, 3 or 5: an even number of members adds no fault tolerance")
 public record MetaSettings(
-    @Default("1") @Min(1) @Max(5) @JsonPropertyDescription("Members of the group: 1, 3 or 5.")
+    @Default("1")
+        @Min(1)
+        @Max(5)
+        @JsonPropertyDescription("Number of members of the Raft group: 1, 3 or 5.")
         Integer replicas,
     @Default("10Gi")
         @Pattern("^[0-9]+(\\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$")
         @Size(min = 1, max = 32)
-        @JsonPropertyDescription("Disk of each member.")
+        @JsonPropertyDescription("Size of each member's persistent volume.")
         String size,
     @Size(max = 253)
-        @JsonPropertyDescription("Storage class of the disks; the default one when absent.")
+        @JsonPropertyDescription(
+            "StorageClass of the volumes. Defaults to the cluster's default class.")
         @Nullable String storageClassName,
-    @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
+    @JsonPropertyDescription("Resources, scheduling and metadata of the meta pods.")
+        PodSettings pod) {
 
   public MetaSettings {
     replicas = Copies.orElse(replicas, 1);

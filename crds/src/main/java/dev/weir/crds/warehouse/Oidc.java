@@ -10,21 +10,25 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** Signing in through an OpenID Connect provider. */
+/** Settings for sign-in through an OpenID Connect provider. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Oidc(
     @Required
         @Size(min = 1, max = 2000)
         @Pattern("^https?://.+")
-        @JsonPropertyDescription("As its discovery document names it.")
+        @JsonPropertyDescription("Issuer URL, exactly as in the provider's discovery document.")
         String issuerUrl,
-    @Required @Size(min = 1, max = 255) @JsonPropertyDescription("Client of this warehouse.")
+    @Required
+        @Size(min = 1, max = 255)
+        @JsonPropertyDescription("OAuth client ID of this warehouse.")
         String clientId,
-    @Required @JsonPropertyDescription("Secret of the client.") SecretKeyRef clientSecretRef,
-    @Size(max = 20) @JsonPropertyDescription("Scopes beside `openid`.") List<String> scopes,
+    @Required @JsonPropertyDescription("Secret key that holds the OAuth client secret.")
+        SecretKeyRef clientSecretRef,
+    @Size(max = 20) @JsonPropertyDescription("Scopes to request in addition to `openid`.")
+        List<String> scopes,
     @Default("groups")
         @Size(min = 1, max = 255)
-        @JsonPropertyDescription("Claim whose values are names of roles.")
+        @JsonPropertyDescription("Token claim that lists the user's role names.")
         String rolesClaim) {
 
   public Oidc {

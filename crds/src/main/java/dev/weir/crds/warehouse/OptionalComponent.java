@@ -18,7 +18,7 @@ public enum OptionalComponent {
   }
 
   /**
-   * The status entry of this component when it is off.
+   * Returns the status entry that reports this component as disabled.
    *
    * @param enableWith the field or environment variable that enables it
    */

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/** One part of a warehouse. */
+/** The status of one component of a warehouse. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PartStatus(
-    @Required @JsonPropertyDescription("`meta`, `gateway`, `web`, `worker`, `scheduler`.")
+    @Required
+        @JsonPropertyDescription(
+            "Name of the component, such as `meta`, `gateway`, `web` or `worker`.")
         String name,
-    @Required @JsonPropertyDescription("Pods that are wanted.") int replicas,
-    @Required @JsonPropertyDescription("Pods that are ready.") int readyReplicas,
-    @JsonPropertyDescription("Why it was last restarted.") @Nullable String reason) {}
+    @Required @JsonPropertyDescription("Desired number of pods.") int replicas,
+    @Required @JsonPropertyDescription("Number of ready pods.") int readyReplicas,
+    @JsonPropertyDescription("Reason for the component's last restart.") @Nullable String reason) {}

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 
-/** Who signs the certificates by which the parts of a warehouse know one another. */
+/**
+ * The issuer of the certificates with which a warehouse's components authenticate to each other.
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PartsTls(
     @Required
         @JsonPropertyDescription(
-            "Issuer of cert-manager that signs them; it must have an authority of its own, as kinds CA and Vault have.")
+            "The cert-manager issuer that signs the components' certificates. It must "
+                + "have its own CA, as CA and Vault issuers do.")
         IssuerRef issuerRef) {}

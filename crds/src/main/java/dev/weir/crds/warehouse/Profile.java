@@ -2,12 +2,15 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How much a warehouse is relied upon. */
+/** The deployment profile, which determines a warehouse's durability requirements. */
 public enum Profile {
-  /** One of everything; embedded parts are allowed. */
+  /** Allows single replicas and embedded components. */
   @JsonProperty("Development")
   DEVELOPMENT,
-  /** Everything that holds data is replicated or outside; embedded parts are refused. */
+  /**
+   * Requires every stateful component to be replicated or external, and rejects embedded
+   * components.
+   */
   @JsonProperty("Production")
   PRODUCTION
 }

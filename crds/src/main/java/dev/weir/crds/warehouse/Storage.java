@@ -5,13 +5,15 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Where tables live. */
+/** The object store that holds a warehouse's tables. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "has(self.s3) != has(self.managed)",
     message = "exactly one of s3 and managed must be given")
 public record Storage(
-    @JsonPropertyDescription("A bucket that is there already.") @Nullable S3Storage s3,
+    @JsonPropertyDescription("Uses an existing S3 bucket. Mutually exclusive with `managed`.")
+        @Nullable S3Storage s3,
     @JsonPropertyDescription(
-            "An object store that the operator runs. On the laptop it is a folder.")
+            "Lets the operator run a MinIO object store. Standalone mode uses a local "
+                + "directory instead. Mutually exclusive with `s3`.")
         @Nullable ManagedStorage managed) {}

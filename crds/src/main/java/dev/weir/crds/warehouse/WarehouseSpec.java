@@ -9,67 +9,95 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** A warehouse as it is wanted. */
+/** The desired state of a Warehouse. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
         "self.profile != 'Production' || (has(self.storage) && has(self.database) && has(self.redis))",
     message =
-        "profile Production needs storage, database and redis to be named: nothing embedded holds data that is relied upon")
+        "profile Production requires storage, database and redis to be set, because "
+            + "embedded components are not suitable for production data")
 @ValidationRule(
     value = "self.profile != 'Production' || (has(self.meta) && self.meta.replicas >= 3)",
-    message = "profile Production needs meta.replicas of 3 or 5")
+    message = "profile Production requires meta.replicas to be 3 or 5")
 @ValidationRule(
     value =
         "self.profile != 'Production' || !has(self.storage) || !has(self.storage.managed) || self.storage.managed.replicas >= 4",
-    message = "profile Production needs storage.managed.replicas of 4 or more")
+    message = "profile Production requires storage.managed.replicas to be at least 4")
 @ValidationRule(
     value =
         "(has(self.storage) && has(self.storage.s3)) == (has(oldSelf.storage) && has(oldSelf.storage.s3)) && (!has(self.storage) || !has(self.storage.s3) || (self.storage.s3.bucket == oldSelf.storage.s3.bucket && (has(self.storage.s3.prefix) ? self.storage.s3.prefix : '') == (has(oldSelf.storage.s3.prefix) ? oldSelf.storage.s3.prefix : '')))",
     message =
-        "tables cannot be moved to other storage, another bucket or prefix: they would stay behind; make another Warehouse")
+        "the storage type, bucket and prefix cannot be changed, because existing tables"
+            + " would not be moved; create another Warehouse")
 @ValidationRule(
     value =
         "(has(self.storage) && has(self.storage.s3)) || (has(oldSelf.storage) && has(oldSelf.storage.s3)) || (has(self.storage) ? self.storage.managed.replicas : 1) == (has(oldSelf.storage) ? oldSelf.storage.managed.replicas : 1)",
     message =
-        "storage.managed.replicas cannot be changed: the object store keeps the number of disks that it began with; make another Warehouse, or let the disks grow with storage.managed.size")
+        "storage.managed.replicas cannot be changed, because the object store's number "
+            + "of disks is fixed at creation; increase storage.managed.size or create another"
+            + " Warehouse")
 @ValidationRule(
     value = "has(self.tls) == has(oldSelf.tls) && (!has(self.tls) || self.tls == oldSelf.tls)",
     message =
-        "tls cannot be changed; parts that know the one authority would not let in those that know the other")
+        "tls cannot be changed, because components with certificates from different CAs"
+            + " would reject each other")
 public record WarehouseSpec(
-    @Default("Development") @JsonPropertyDescription("How much it is relied upon.") Profile profile,
-    @JsonPropertyDescription("Which build of Weir runs; that of the operator when absent.")
+    @Default("Development")
+        @JsonPropertyDescription(
+            "Deployment profile. Production requires `storage`, `database` and `redis` to be "
+                + "set, at least 3 meta replicas, and at least 4 replicas of managed storage.")
+        Profile profile,
+    @JsonPropertyDescription("Container image of the components. Defaults to the operator's image.")
         @Nullable Image image,
     @JsonPropertyDescription(
-            "Where tables live. Absent: a folder on the laptop, a managed store in a cluster.")
+            "Object store for table data. Defaults to a managed store on Kubernetes and"
+                + " to a local directory in standalone mode.")
         @Nullable Storage storage,
-    @JsonPropertyDescription("The catalog and who may do what.") MetaSettings meta,
-    @JsonPropertyDescription("The door for SQL.") GatewaySettings gateway,
-    @JsonPropertyDescription("The web app.") WebSettings web,
-    @JsonPropertyDescription("Pods for background jobs. Absent: the web servers do them.")
+    @JsonPropertyDescription(
+            "The meta service, a Raft group that stores the catalog and access control.")
+        MetaSettings meta,
+    @JsonPropertyDescription(
+            "The SQL gateway, which accepts queries and routes them to compute clusters.")
+        GatewaySettings gateway,
+    @JsonPropertyDescription("The web service, which serves the web app and the REST API.")
+        WebSettings web,
+    @JsonPropertyDescription(
+            "Dedicated pods for background jobs. If omitted, the web pods run the jobs.")
         @Nullable WorkerSettings worker,
     @JsonPropertyDescription(
-            "Carries jobs and messages between web servers. Absent: the metadata DB does.")
+            "Redis for the job queue and for messages between web servers. If omitted, "
+                + "the metadata DB is used instead.")
         @Nullable ServiceSettings redis,
     @JsonPropertyDescription(
-            "PostgreSQL for what the web app stores. Absent: embedded on the laptop, managed in a cluster.")
+            "The metadata DB, a PostgreSQL database for dashboards, notebooks and other"
+                + " web app data. Defaults to a managed database on Kubernetes and to an "
+                + "embedded one in standalone mode.")
         @Nullable ServiceSettings database,
     @JsonPropertyDescription(
-            "OpenSearch, for one search index of all web servers; `managed` in profile Development. Absent: each has one of its own.")
+            "OpenSearch for a search index shared by all web servers. `managed` works "
+                + "only in profile Development. If omitted, each web server builds its own "
+                + "index.")
         @Nullable ServiceSettings search,
     @JsonPropertyDescription(
-            "Who signs the certificates of the parts. Absent: an authority that the operator keeps.")
+            "Issuer of the certificates for TLS between components. If omitted, the "
+                + "operator manages its own CA. Immutable.")
         @Nullable PartsTls tls,
-    @JsonPropertyDescription("Who may sign in.") Auth auth,
-    @JsonPropertyDescription("How reports are mailed; not at all when absent.") @Nullable Mail mail,
-    @JsonPropertyDescription("Where reports may be posted; to public addresses when absent.")
+    @JsonPropertyDescription("Authentication settings.") Auth auth,
+    @JsonPropertyDescription("SMTP server for reports and alerts. If omitted, no email is sent.")
+        @Nullable Mail mail,
+    @JsonPropertyDescription(
+            "Restrictions on report webhooks. If omitted, webhooks may call only public "
+                + "addresses.")
         @Nullable Webhooks webhooks,
     @JsonPropertyDescription(
-            "The ComputeCluster of queries that name none; the only one when absent.")
+            "The ComputeCluster for queries that do not specify one. Defaults to the "
+                + "warehouse's oldest cluster.")
         @Nullable ObjectRef defaultComputeClusterRef,
     @Default("Retain")
-        @JsonPropertyDescription("What becomes of tables and disks when this resource is deleted.")
+        @JsonPropertyDescription(
+            "Whether the warehouse's tables and volumes are kept (Retain) or deleted "
+                + "(Delete) when this resource is deleted.")
         DeletionPolicy deletionPolicy) {
 
   public WarehouseSpec {

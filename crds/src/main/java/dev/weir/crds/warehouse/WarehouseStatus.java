@@ -8,24 +8,31 @@ import dev.weir.crds.condition.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a warehouse. */
+/** The observed state of a Warehouse. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WarehouseStatus(
-    @JsonPropertyDescription("`Ready` and the parts it is made of.") List<Condition> conditions,
-    @JsonPropertyDescription("The generation that this status is about.")
+    @JsonPropertyDescription("Current conditions. `Ready` summarizes the others.")
+        List<Condition> conditions,
+    @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("The version that every part runs.") @Nullable String version,
-    @JsonPropertyDescription("Where the web app is seen.") @Nullable String url,
-    @JsonPropertyDescription("Where JDBC and ADBC connect.") @Nullable String flightSqlUrl,
-    @JsonPropertyDescription("Where Iceberg clients connect.") @Nullable String catalogUrl,
-    @JsonPropertyDescription("Each part.") List<PartStatus> parts,
-    @JsonPropertyDescription("How many tables it holds.") @Nullable Integer tables,
-    @JsonPropertyDescription("Compressed bytes of their data files.") @Nullable Long bytes,
-    @JsonPropertyDescription("The last failure.") @Nullable String lastError,
-    @JsonPropertyDescription("The group of the catalog exists, so that no pod founds another one.")
+    @JsonPropertyDescription("Weir version that all components are running.")
+        @Nullable String version,
+    @JsonPropertyDescription("URL of the web app.") @Nullable String url,
+    @JsonPropertyDescription("Flight SQL endpoint for JDBC and ADBC clients.")
+        @Nullable String flightSqlUrl,
+    @JsonPropertyDescription("URL of the Iceberg REST catalog.") @Nullable String catalogUrl,
+    @JsonPropertyDescription("Status of each component.") List<PartStatus> parts,
+    @JsonPropertyDescription("Number of tables.") @Nullable Integer tables,
+    @JsonPropertyDescription("Total compressed size of the tables' data files, in bytes.")
+        @Nullable Long bytes,
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError,
+    @JsonPropertyDescription(
+            "Whether the meta Raft group has been bootstrapped. Once true, no pod bootstraps "
+                + "another group.")
         @Nullable Boolean metaFounded,
     @JsonPropertyDescription(
-            "Optional components that are off, and the features that this disables.")
+            "Optional components that are disabled, and the features that are "
+                + "unavailable as a result.")
         List<DisabledComponent> disabledComponents)
     implements WeirStatus {
 

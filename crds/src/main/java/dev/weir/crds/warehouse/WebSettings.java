@@ -9,13 +9,16 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** The web app and its REST API. */
+/** Settings of the web service, which serves the web app and the REST API. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WebSettings(
-    @Default("1") @Min(1) @Max(50) @JsonPropertyDescription("Pods.") Integer replicas,
-    @JsonPropertyDescription("How it is reached from outside; only inside the cluster when absent.")
+    @Default("1") @Min(1) @Max(50) @JsonPropertyDescription("Number of web pods.") Integer replicas,
+    @JsonPropertyDescription(
+            "Ingress for access from outside the Kubernetes cluster. If omitted, the web "
+                + "service is reachable only inside the cluster.")
         @Nullable Ingress ingress,
-    @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
+    @JsonPropertyDescription("Resources, scheduling and metadata of the web pods.")
+        PodSettings pod) {
 
   public WebSettings {
     replicas = Copies.orElse(replicas, 1);

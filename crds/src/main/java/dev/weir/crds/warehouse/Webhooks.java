@@ -7,16 +7,17 @@ import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** What reports may post to. */
+/** Restrictions on the webhooks of reports. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Webhooks(
     @Size(max = 50)
         @JsonPropertyDescription(
-            "Secrets that reports may name for the URL of a webhook; no other is handed to the pods that send.")
+            "Secrets that reports may reference in a webhook's `urlSecretRef`. Only "
+                + "these are made available to the pods that send reports.")
         List<ObjectRef> secretRefs,
     @Size(max = 100)
         @JsonPropertyDescription(
-            "Hosts, addresses and networks that webhooks may reach although they are not public.")
+            "Non-public hosts, IP addresses and networks that webhooks may call.")
         List<String> allow) {
 
   public Webhooks {

@@ -9,15 +9,21 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** Pods for background jobs: more while jobs wait, fewer when none has waited for a while. */
+/**
+ * Settings of the worker pods, which run background jobs. They scale up while jobs are queued and
+ * down after an idle period.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self.replicasMin <= self.replicasMax",
     message = "replicasMin must not be more than replicasMax")
 public record WorkerSettings(
-    @Default("1") @Min(0) @Max(100) @JsonPropertyDescription("Fewest pods.") Integer replicasMin,
-    @Default("3") @Min(1) @Max(100) @JsonPropertyDescription("Most pods.") Integer replicasMax,
-    @JsonPropertyDescription("How its pods are made.") PodSettings pod) {
+    @Default("1") @Min(0) @Max(100) @JsonPropertyDescription("Minimum number of worker pods.")
+        Integer replicasMin,
+    @Default("3") @Min(1) @Max(100) @JsonPropertyDescription("Maximum number of worker pods.")
+        Integer replicasMax,
+    @JsonPropertyDescription("Resources, scheduling and metadata of the worker pods.")
+        PodSettings pod) {
 
   public WorkerSettings {
     replicasMin = Copies.orElse(replicasMin, 1);

@@ -1,4 +1,4 @@
-/** The kind Warehouse. */
+/** The Warehouse custom resource. */
 @NullMarked
 package dev.weir.crds.warehouse;
 

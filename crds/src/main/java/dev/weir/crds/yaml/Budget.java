@@ -2,7 +2,10 @@ package dev.weir.crds.yaml;
 
 import dev.weir.crds.validation.Problem;
 
-/** Counts the values of a text, aliases expanded. Not thread-safe: one for each text. */
+/**
+ * Enforces the limits on nesting depth and on the number of values, counted after alias expansion.
+ * Not thread-safe; use one instance per input.
+ */
 final class Budget {
   private final String source;
   private int left = Limits.NODES_MAX;
@@ -18,12 +21,13 @@ final class Budget {
           new Problem(
               place,
               "",
-              "more than " + Limits.NODES_MAX + " values, aliases expanded",
+              "the input has more than " + Limits.NODES_MAX + " values after expanding aliases",
               "split it into several files"));
     }
     if (depth > Limits.DEPTH_MAX) {
       throw new UnreadableTextException(
-          new Problem(place, "", "nested deeper than " + Limits.DEPTH_MAX + " levels", null));
+          new Problem(
+              place, "", "the input is nested deeper than " + Limits.DEPTH_MAX + " levels", null));
     }
   }
 }

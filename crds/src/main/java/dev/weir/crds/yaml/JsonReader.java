@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads JSON, several documents one after the other. One for each text. */
+/** Reads a sequence of JSON documents. Use one instance per input. */
 final class JsonReader {
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
@@ -52,7 +52,11 @@ final class JsonReader {
         document++;
         if (document > Limits.DOCUMENTS_MAX) {
           throw new UnreadableTextException(
-              new Problem(place(0), "", "more than " + Limits.DOCUMENTS_MAX + " documents", null));
+              new Problem(
+                  place(0),
+                  "",
+                  "the input has more than " + Limits.DOCUMENTS_MAX + " documents",
+                  null));
         }
         lines = new HashMap<>();
         documents.add(new RawDocument(source, document, convert(parser, "", 0), lines));
@@ -60,9 +64,9 @@ final class JsonReader {
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
       throw new UnreadableTextException(
-          new Problem(place(line), "", "not JSON: " + e.getOriginalMessage(), null));
+          new Problem(place(line), "", "invalid JSON: " + e.getOriginalMessage(), null));
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // a text in memory cannot fail to be read
+      throw new UncheckedIOException(e); // Reading from a string cannot fail.
     }
     return documents;
   }
@@ -102,7 +106,8 @@ final class JsonReader {
       String at = Paths.field(path, name);
       int line = parser.currentTokenLocation().getLineNr();
       if (object.has(name)) {
-        problems.add(new Problem(place(line), at, "given twice", "keep one of them"));
+        problems.add(
+            new Problem(place(line), at, "duplicate key", "remove all but one occurrence"));
       }
       lines.put(at, line);
       parser.nextToken();

@@ -4,10 +4,10 @@ import dev.weir.crds.validation.Problem;
 import java.util.List;
 
 /**
- * What a text holds.
+ * The result of parsing an input with any number of documents.
  *
- * @param resources the documents without problems, in order
- * @param problems of all others
+ * @param resources the valid documents, in order
+ * @param problems the problems of the invalid documents
  */
 public record ParseResult(List<ParsedResource> resources, List<Problem> problems) {
 

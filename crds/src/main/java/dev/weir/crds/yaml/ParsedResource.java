@@ -5,10 +5,10 @@ import dev.weir.crds.kind.Kind;
 import dev.weir.crds.validation.Problem;
 
 /**
- * A resource and where it came from.
+ * A parsed resource and its source location.
  *
- * @param kind of the resource
- * @param resource complete with defaults
- * @param place its first line
+ * @param kind the resource's kind
+ * @param resource the resource with defaults applied
+ * @param place the location of its first line
  */
 public record ParsedResource(Kind kind, WeirResource<?, ?> resource, Problem.Place place) {}

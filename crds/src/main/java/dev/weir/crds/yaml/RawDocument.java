@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One document before anything is known of its kind.
+ * A parsed YAML or JSON document whose kind has not been determined yet.
  *
- * @param source name of the file
- * @param number from 1, empty documents counted
- * @param tree its content
- * @param lines line of each field, by path
+ * @param source the file name
+ * @param number 1-based position in the file, counting empty documents
+ * @param tree the content
+ * @param lines line numbers by field path
  */
 record RawDocument(String source, int number, JsonNode tree, Map<String, Integer> lines) {
 
@@ -19,7 +19,7 @@ record RawDocument(String source, int number, JsonNode tree, Map<String, Integer
     return new Problem.Place(source, number, line(path));
   }
 
-  /** The line of the field, or of the nearest that encloses it. */
+  /** Returns the line of the field, or of its nearest enclosing field. */
   private int line(String path) {
     String at = path;
     while (true) {

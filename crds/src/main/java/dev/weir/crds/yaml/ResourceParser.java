@@ -18,18 +18,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads resources from YAML or JSON, one document or many, and accepts nothing that the API server
- * would refuse: an unknown field or kind, a wrong type, a missing field, a value out of range, a
- * key given twice, a broken rule. All problems are reported, not only the first. Stateless.
+ * Parses resources from YAML or JSON with one or more documents. Stateless.
+ *
+ * <p>Rejects every resource that the API server would reject: unknown fields or kinds, wrong types,
+ * missing fields, values out of range, duplicate keys and rule violations. Reports all problems,
+ * not only the first.
  */
 public final class ResourceParser {
 
   private ResourceParser() {}
 
   /**
-   * The resources of {@code text}, complete with defaults.
+   * Parses all resources in {@code text} and applies their defaults.
    *
-   * @param source how to call the text in messages, usually a file name
+   * @param source the input's name in messages, usually a file name
    * @throws WeirException INVALID_RESOURCE listing every problem
    */
   public static List<ParsedResource> parse(String source, String text) {
@@ -41,10 +43,10 @@ public final class ResourceParser {
   }
 
   /**
-   * The one resource of {@code text}, as the body of a request is.
+   * Parses exactly one resource, such as a request body.
    *
-   * @throws WeirException INVALID_RESOURCE listing every problem, BAD_REQUEST when there is none,
-   *     several or one of another kind
+   * @throws WeirException INVALID_RESOURCE listing every problem; BAD_REQUEST unless the input is
+   *     exactly one resource of the given type
    */
   public static <R extends WeirResource<?, ?>> R parseOne(
       Class<R> type, String source, String text) {
@@ -58,7 +60,9 @@ public final class ResourceParser {
     return type.cast(all.getFirst().resource());
   }
 
-  /** What {@code text} holds, good and bad. Fails for no content. */
+  /**
+   * Returns the valid resources and the problems in {@code text}. Never throws for invalid content.
+   */
   public static ParseResult inspect(String source, String text) {
     List<Problem> problems = new ArrayList<>();
     List<ParsedResource> resources = new ArrayList<>();
@@ -79,7 +83,7 @@ public final class ResourceParser {
           new Problem(
               new Problem.Place(source, 1, 0),
               "",
-              text.length() + " characters, more than " + Limits.TEXT_MAX,
+              "the input has " + text.length() + " characters, more than " + Limits.TEXT_MAX,
               "split it into several files"));
     }
     if (text.stripLeading().startsWith("{")) {
@@ -106,7 +110,7 @@ public final class ResourceParser {
         }
       }
     } else {
-      own.add(Problem.of("", "not a resource but a single value or list", null));
+      own.add(Problem.of("", "the document is a scalar or a list, not a resource", null));
     }
     own.forEach(
         problem ->
@@ -124,14 +128,14 @@ public final class ResourceParser {
     String version = tree.path("apiVersion").asText("");
     String name = tree.path("kind").asText("");
     if (!version.equals(ApiGroup.API_VERSION)) {
-      String is = version.isEmpty() ? "missing" : "\"" + version + "\" is not known";
-      problems.add(Problem.of("apiVersion", is, "write " + ApiGroup.API_VERSION));
+      String is = version.isEmpty() ? "missing" : "unknown version \"" + version + "\"";
+      problems.add(Problem.of("apiVersion", is, "use " + ApiGroup.API_VERSION));
     }
     Optional<Kind> kind =
         Arrays.stream(Kind.values()).filter(known -> known.text().equals(name)).findFirst();
     if (kind.isEmpty()) {
       String is = name.isEmpty() ? "missing" : "unknown kind \"" + name + "\"";
-      String all = "known are " + String.join(", ", kinds);
+      String all = "valid kinds are " + String.join(", ", kinds);
       problems.add(Problem.of("kind", is, Suggestion.hint(name, kinds).orElse(all)));
     }
     return problems.isEmpty() ? kind : Optional.empty();
@@ -146,7 +150,7 @@ public final class ResourceParser {
           ? Optional.of(new ParsedResource(kind, resource, document.place("")))
           : Optional.empty();
     } catch (JsonProcessingException e) {
-      problems.add(Problem.of("", "cannot be read: " + e.getOriginalMessage(), null));
+      problems.add(Problem.of("", "cannot read the resource: " + e.getOriginalMessage(), null));
       return Optional.empty();
     }
   }

@@ -10,10 +10,12 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import java.util.Optional;
 
-/** Writes resources in one canonical form: fields in the order of the model, nothing empty. */
+/**
+ * Serializes resources in a canonical form: fields in declaration order, with empty fields omitted.
+ */
 public final class ResourceWriter {
-  // The schema has refused unknown fields before anything is bound, and a resource that a newer
-  // version stored must still be readable.
+  // Unknown fields are ignored: schema validation has already rejected them in user input, and
+  // resources stored by a newer version must remain readable.
   static final ObjectMapper MAPPER = JsonMappers.LENIENT;
 
   private static final ObjectMapper YAML =
@@ -29,14 +31,14 @@ public final class ResourceWriter {
 
   private ResourceWriter() {}
 
-  /** The resource as a JSON tree of its own. */
+  /** Returns the resource as a new JSON tree. */
   public static ObjectNode toTree(WeirResource<?, ?> resource) {
     return MAPPER.valueToTree(resource);
   }
 
   /**
-   * The resource that was written as {@code tree}, unknown fields ignored: for what has been
-   * checked before it was stored. Empty when it cannot be read.
+   * Deserializes a resource that was validated before it was stored, ignoring unknown fields.
+   * Returns empty if the tree cannot be deserialized.
    */
   public static <R extends WeirResource<?, ?>> Optional<R> fromTree(Class<R> type, JsonNode tree) {
     try {
@@ -46,17 +48,17 @@ public final class ResourceWriter {
     }
   }
 
-  /** The resource as one line of JSON. */
+  /** Returns the resource as single-line JSON. */
   public static String toJson(WeirResource<?, ?> resource) {
     return toTree(resource).toString();
   }
 
-  /** The resource as one YAML document without a marker. */
+  /** Returns the resource as one YAML document, without a {@code ---} marker. */
   public static String toYaml(WeirResource<?, ?> resource) {
     try {
       return YAML.writeValueAsString(toTree(resource));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e); // a tree can always be written
+      throw new IllegalStateException(e); // Serializing a tree cannot fail.
     }
   }
 }

@@ -7,8 +7,9 @@ import java.math.BigInteger;
 import java.util.regex.Pattern;
 
 /**
- * Plain decimal numbers of YAML. What YAML 1.1 would also read as a number (octal, base 60, with
- * underscores, infinities) stays text, so that no version number or time of day turns into one.
+ * Parses plain decimal numbers in YAML. The other YAML 1.1 number forms (octal, base 60,
+ * underscores, infinities) remain strings, so that a version number or time of day is never read as
+ * a number.
  */
 final class ScalarNumbers {
   private static final Pattern INTEGER = Pattern.compile("[-+]?(0|[1-9][0-9]{0,29})");

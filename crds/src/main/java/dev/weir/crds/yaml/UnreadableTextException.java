@@ -2,7 +2,10 @@ package dev.weir.crds.yaml;
 
 import dev.weir.crds.validation.Problem;
 
-/** A text that is not YAML or JSON, or beyond a limit. Nothing after the place can be read. */
+/**
+ * Thrown when the input is not valid YAML or JSON, or exceeds a limit. Parsing cannot continue past
+ * the error.
+ */
 final class UnreadableTextException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -27,9 +27,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Reads YAML as Kubernetes does: the JSON subset, with {@code yes}, {@code no}, {@code on} and
- * {@code off} as booleans and timestamps as text. Only the tree of nodes is built, never an object
- * that a tag names. One for each text.
+ * Reads YAML as Kubernetes does: only JSON-compatible values, with {@code yes}, {@code no}, {@code
+ * on} and {@code off} as booleans and timestamps as strings. Builds only the node tree and never
+ * instantiates objects from tags. Use one instance per input.
  */
 final class YamlReader {
   private final String source;
@@ -43,7 +43,7 @@ final class YamlReader {
     this.budget = new Budget(source);
   }
 
-  /** Duplicate keys and the like, which do not keep the rest from being read. */
+  /** Returns the non-fatal problems, such as duplicate keys. */
   List<Problem> problems() {
     return problems;
   }
@@ -69,9 +69,9 @@ final class YamlReader {
       }
     } catch (MarkedYAMLException e) {
       throw new UnreadableTextException(
-          problemAt(lineOf(e.getProblemMark()), "", "not YAML: " + e.getProblem(), null));
+          problemAt(lineOf(e.getProblemMark()), "", "invalid YAML: " + e.getProblem(), null));
     } catch (YAMLException e) {
-      throw new UnreadableTextException(problemAt(0, "", "not YAML: " + e.getMessage(), null));
+      throw new UnreadableTextException(problemAt(0, "", "invalid YAML: " + e.getMessage(), null));
     }
     return documents;
   }
@@ -79,7 +79,11 @@ final class YamlReader {
   private void limitDocuments() throws UnreadableTextException {
     if (document > Limits.DOCUMENTS_MAX) {
       throw new UnreadableTextException(
-          problemAt(0, "", "more than " + Limits.DOCUMENTS_MAX + " documents", "split the file"));
+          problemAt(
+              0,
+              "",
+              "the input has more than " + Limits.DOCUMENTS_MAX + " documents",
+              "split the file"));
     }
   }
 
@@ -107,17 +111,19 @@ final class YamlReader {
     for (NodeTuple entry : map.getValue()) {
       int line = lineOf(entry.getKeyNode().getStartMark());
       if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-        problems.add(problemAt(line, path, "a key must be a single word or text", null));
+        problems.add(problemAt(line, path, "a key must be a scalar, not a map or list", null));
         continue;
       }
       String name = key.getValue();
       String at = Paths.field(path, name);
       if (key.getTag().equals(Tag.MERGE)) {
-        problems.add(problemAt(line, path, "merge keys (<<) are not supported", "write it out"));
+        problems.add(
+            problemAt(
+                line, path, "merge keys (<<) are not supported", "repeat the fields explicitly"));
         continue;
       }
       if (object.has(name)) {
-        problems.add(problemAt(line, at, "given twice", "keep one of them"));
+        problems.add(problemAt(line, at, "duplicate key", "remove all but one occurrence"));
         continue;
       }
       lines.put(at, line);

@@ -1,4 +1,4 @@
-/** Resources as text: strict reading, canonical writing. */
+/** Strict parsing and canonical serialization of resources as YAML and JSON. */
 @NullMarked
 package dev.weir.crds.yaml;
 

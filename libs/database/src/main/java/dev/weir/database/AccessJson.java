@@ -6,7 +6,7 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
-/** {@link OutputAccess} in a column of the metadata DB. */
+/** Converts {@link OutputAccess} to and from a JSON column of the metadata DB. */
 final class AccessJson {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
@@ -20,7 +20,7 @@ final class AccessJson {
     try {
       return json == null ? null : JSON.readValue(json, OutputAccess.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("stored permissions are not JSON", e);
+      throw new IllegalStateException("the stored output permissions are not valid JSON", e);
     }
   }
 }

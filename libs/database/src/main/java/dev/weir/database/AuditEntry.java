@@ -1,16 +1,16 @@
 package dev.weir.database;
 
 /**
- * Something that a principal did, for the record.
+ * An entry of the audit log.
  *
- * @param tenant of the principal
- * @param epochMillis when
- * @param principal who; empty when nobody was recognised
+ * @param tenant the principal's tenant
+ * @param epochMillis when the action happened
+ * @param principal the acting principal; empty if the caller was not authenticated
  * @param action {@code sign-in}, {@code sign-out}, {@code view}, {@code apply}, {@code delete},
- *     {@code create} or {@code revoke} of a token, the kind of an audited statement in lower case,
- *     {@code request} and {@code query} for refusals, or {@code gap} for entries that were lost
- * @param object what it was done to, {@code Dashboard default/on-time}; empty for sessions; kept up
- *     to {@link #OBJECT_MAX} characters
+ *     {@code create} or {@code revoke} for a token, the lowercase kind of an audited statement,
+ *     {@code request} or {@code query} for denials, or {@code gap} for lost entries
+ * @param object the target, such as {@code Dashboard default/on-time}; empty for sessions;
+ *     truncated to {@link #OBJECT_MAX} characters
  * @param outcome {@code OK} or the name of an error code
  */
 public record AuditEntry(
@@ -21,6 +21,6 @@ public record AuditEntry(
     String object,
     String outcome) {
 
-  /** What the database takes of an object. */
+  /** Maximum stored length of {@code object}. */
   public static final int OBJECT_MAX = 600;
 }

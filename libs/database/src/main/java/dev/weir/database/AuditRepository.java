@@ -14,17 +14,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The audit log. Bounded by age and by number. Thread-safe. */
+/** Stores the audit log, which is bounded by age and by number of entries. Thread-safe. */
 public final class AuditRepository {
-  /** Entries older than this are deleted when new ones are written: 400 days. */
+  /** Retention period of 400 days. Older entries are deleted when new ones are written. */
   public static final long KEPT_MILLIS = 400L * 24 * 60 * 60 * 1000;
 
-  /** So many of a tenant are kept, and about a hundredth more between two sweeps. */
+  /** Maximum number of entries per tenant. It can be exceeded by about 1% between sweeps. */
   public static final int ENTRIES_MAX = 200_000;
 
   /**
-   * The tenant of those who were not recognised. Its entries have a bound of their own, so that
-   * nobody can push others out of the log by guessing tokens.
+   * The tenant of entries from unauthenticated callers. It has its own limit, so that guessing
+   * tokens cannot push other entries out of the log.
    */
   public static final String NOBODYS_TENANT = "";
 
@@ -39,34 +39,32 @@ public final class AuditRepository {
     this(database, ENTRIES_MAX);
   }
 
-  /**
-   * @param entriesMax of a tenant
-   */
+  /** Creates a repository with a custom limit of entries per tenant. */
   public AuditRepository(MetadataDatabase database, int entriesMax) {
     this.database = database;
     this.entriesMax = entriesMax;
   }
 
   /**
-   * An entry that is kept.
+   * A stored audit entry.
    *
-   * @param id names the place in the log; entries before it are older
-   * @param entry what happened
+   * @param id the entry's ID, which also orders the log by time
+   * @param entry the recorded action
    */
   public record Kept(String id, AuditEntry entry) {}
 
   /**
-   * Which entries are wanted.
+   * Selects a page of entries.
    *
-   * @param principal null: of everybody
-   * @param before the id of an entry, which is not among them; null: from the newest
-   * @param limit at most so many
+   * @param principal the principal to filter by; null for all
+   * @param before ID of the entry to start after, going back in time; null to start at the newest
+   * @param limit maximum number of entries
    */
   public record Page(@Nullable String principal, @Nullable String before, int limit) {}
 
-  /** Writes entries in one transaction; an entry whose id is stored already is skipped. */
+  /** Writes entries in one transaction, skipping those whose ID is already stored. */
   public void insert(List<Kept> entries) {
-    // By chance, so that short-lived processes and quiet tenants are swept too.
+    // Sweep at random, so that short-lived processes and quiet tenants are also covered.
     boolean sweep =
         ThreadLocalRandom.current().nextInt(Math.max(1, entriesMax / SWEEPS)) < entries.size();
     Map<String, Long> newest = new TreeMap<>();
@@ -120,9 +118,9 @@ public final class AuditRepository {
   }
 
   /**
-   * Entries of a tenant and of those who were not recognised, newest first.
+   * Lists the entries of a tenant and of unauthenticated callers, newest first.
    *
-   * @throws WeirException BAD_REQUEST when {@code before} is no id
+   * @throws WeirException BAD_REQUEST if {@code before} is not a valid ID
    */
   public List<Kept> list(String tenant, Page page) {
     StringBuilder sql =
@@ -167,7 +165,8 @@ public final class AuditRepository {
         ErrorCode.BAD_REQUEST,
         "'before' is '"
             + before.substring(0, Math.min(100, before.length()))
-            + "', which is no entry's id.",
-        "Send 'next' of the answer before, or leave it out for the newest entries.");
+            + "', which is not a valid audit entry ID.",
+        "Pass the 'next' value of the previous response, or omit 'before' to get the "
+            + "newest entries.");
   }
 }

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Saved queries, and the tabs of people's consoles. Thread-safe. */
+/** Stores saved queries and users' SQL console tabs. Thread-safe. */
 public final class ConsoleRepository {
   private static final String QUERY = "id, title, statement, owner, shared, updated_at";
   private static final String BY_ID = " WHERE tenant = ? AND id = ?";
@@ -18,7 +18,7 @@ public final class ConsoleRepository {
     this.database = database;
   }
 
-  /** The queries of the caller, and those that everybody may find; the newest change first. */
+  /** Lists the caller's own queries and all shared queries, most recently updated first. */
   public List<StoredQuery> listQueries(Caller caller) {
     return database.transact(
         connection ->
@@ -33,7 +33,6 @@ public final class ConsoleRepository {
                 caller.id()));
   }
 
-  /** The query of that id. */
   public Optional<StoredQuery> findQuery(String tenant, String id) {
     return database.transact(
         connection ->
@@ -45,7 +44,7 @@ public final class ConsoleRepository {
                 id));
   }
 
-  /** How many queries somebody has saved. */
+  /** Returns the number of queries that a user has saved. */
   public int countQueries(Caller owner) {
     return database.transact(
         connection ->
@@ -58,7 +57,7 @@ public final class ConsoleRepository {
                 .orElse(0));
   }
 
-  /** Stores a query instead of the one of its id; its owner stays. */
+  /** Inserts or updates a query. An update never changes the owner. */
   public void putQuery(StoredQuery query) {
     database.put(
         "UPDATE saved_query SET title = ?, statement = ?, shared = ?, updated_at = ?"
@@ -75,13 +74,13 @@ public final class ConsoleRepository {
         query.owner());
   }
 
-  /** Deletes a query, when it is there. */
+  /** Deletes a query if it exists. */
   public void deleteQuery(String tenant, String id) {
     database.transact(
         connection -> Statements.update(connection, "DELETE FROM saved_query" + BY_ID, tenant, id));
   }
 
-  /** The tabs of the caller, in order. */
+  /** Lists the caller's tabs in the order in which they were opened. */
   public List<StoredTab> listTabs(Caller caller) {
     return database.transact(
         connection ->
@@ -100,7 +99,7 @@ public final class ConsoleRepository {
                 caller.id()));
   }
 
-  /** Stores a tab instead of the one of its id, whose place it keeps. */
+  /** Inserts or updates a tab. An updated tab keeps its position. */
   public void putTab(Caller caller, StoredTab tab) {
     Object[] key = {caller.tenant(), caller.id(), tab.id()};
     boolean there =
@@ -133,7 +132,7 @@ public final class ConsoleRepository {
     }
   }
 
-  /** Forgets a tab, when it is there. */
+  /** Deletes a tab if it exists. */
   public void deleteTab(Caller caller, String id) {
     database.transact(
         connection ->

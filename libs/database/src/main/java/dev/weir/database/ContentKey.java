@@ -1,10 +1,10 @@
 package dev.weir.database;
 
 /**
- * What names a stored object.
+ * The key of a stored object.
  *
- * @param tenant whose it is
- * @param kind dashboard or notebook
- * @param slug its name in paths
+ * @param tenant the owning tenant
+ * @param kind the kind of object, such as dashboard or notebook
+ * @param slug the object's name in URL paths
  */
 public record ContentKey(String tenant, ContentKind kind, String slug) {}

@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What can be found, visited and starred. In JSON and in paths the names are in lower case. */
+/**
+ * The kinds of object that can be searched, visited and starred. Their names are lowercase in JSON
+ * and URL paths.
+ */
 public enum ContentKind {
   @JsonProperty("dashboard")
   DASHBOARD,
@@ -18,12 +21,12 @@ public enum ContentKind {
   @JsonProperty("report")
   REPORT;
 
-  /** The name in JSON and in paths. */
+  /** Returns the name used in JSON and URL paths. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The kind of that label, or none. */
+  /** Finds a kind by its label. */
   public static Optional<ContentKind> find(String label) {
     return Arrays.stream(values()).filter(kind -> kind.label().equals(label)).findFirst();
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Dashboards and notebooks in the metadata database. Thread-safe. */
+/** Stores dashboards, notebooks and reports in the metadata database. Thread-safe. */
 public final class ContentRepository {
   private static final String SUMMARY =
       "slug, title, folder, parts, version, owner, created_at, updated_at, readers, editors,"
@@ -26,12 +26,11 @@ public final class ContentRepository {
     this.database = database;
   }
 
-  /** The object of that key. */
   public Optional<StoredContent> find(ContentKey key) {
     return database.transact(connection -> find(connection, key));
   }
 
-  /** Its version without the rest, for those who hold a copy. */
+  /** Returns only the object's version, for checking whether a cached copy is current. */
   public OptionalLong findVersion(ContentKey key) {
     return database.transact(
         connection ->
@@ -46,7 +45,7 @@ public final class ContentRepository {
                 .orElseGet(OptionalLong::empty));
   }
 
-  /** Every object of the kind without its resource, by slug. */
+  /** Lists the summaries of all objects of a kind, sorted by slug. */
   public List<ContentSummary> list(String tenant, ContentKind kind) {
     return database.transact(
         connection -> {
@@ -74,10 +73,10 @@ public final class ContentRepository {
   }
 
   /**
-   * Stores a new object, its version being 1.
+   * Stores a new object as version 1.
    *
-   * @param savedBy the principal
-   * @return false when there is one of that key: nothing was changed
+   * @param savedBy the principal who saved it
+   * @return false if an object with this key already exists; nothing is changed in that case
    */
   public boolean insert(StoredContent content, String savedBy) {
     ContentKey key = content.key();
@@ -117,18 +116,18 @@ public final class ContentRepository {
     }
   }
 
-  /** Replaces an object as the longer method does, and stores nothing beside it. */
+  /** Replaces an object without storing additional data in the transaction. */
   public boolean replace(StoredContent content, String savedBy) {
     return replace(content, savedBy, StoredBeside.NOTHING);
   }
 
   /**
-   * Replaces an object that is at version {@code content.version() - 1}. Owner and time of making
-   * stay.
+   * Replaces an object whose stored version is {@code content.version() - 1}. The owner and
+   * creation time are preserved.
    *
-   * @param savedBy the principal
-   * @param beside what is stored in the same transaction
-   * @return false when it is at another version or gone: nothing was changed
+   * @param savedBy the principal who saved it
+   * @param beside additional writes for the same transaction
+   * @return false if the object has another version or was deleted; nothing is changed in that case
    */
   public boolean replace(StoredContent content, String savedBy, StoredBeside beside) {
     return database.transact(
@@ -172,9 +171,9 @@ public final class ContentRepository {
   }
 
   /**
-   * Deletes an object with its versions, stars, visits, runs, results and what people write of it.
+   * Deletes an object with its versions, stars, visits, runs, results and comments.
    *
-   * @return false when there was none
+   * @return false if the object did not exist
    */
   public boolean delete(ContentKey key) {
     return database.transact(
@@ -211,7 +210,7 @@ public final class ContentRepository {
           boolean deleted =
               Statements.update(connection, "DELETE FROM content" + BY_KEY, values) > 0;
           if (key.kind() == ContentKind.NOTEBOOK) {
-            // After the notebook, in the order in which it is saved.
+            // Delete the document after the notebook row, in the same order as saving does.
             NotebookDocumentRepository.delete(connection, key.tenant(), key.slug());
           }
           return deleted;

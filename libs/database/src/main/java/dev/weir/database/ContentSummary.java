@@ -6,18 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dashboard or notebook without its resource, for lists and search.
+ * The metadata of a dashboard or notebook without its resource, for lists and search.
  *
- * @param key what names it
- * @param title for people
- * @param folder breadcrumb; null: none
- * @param parts charts or cells
- * @param relations tables and views that it reads, {@code namespace.table}
- * @param version 1 for the first, one more with each change
+ * @param key the object's key
+ * @param title the display title
+ * @param folder the folder path; may be null
+ * @param parts number of charts or cells
+ * @param relations the tables and views that it reads, as {@code namespace.table}
+ * @param version starts at 1 and increases with each change
  * @param ownerId the user who created it
- * @param createdEpochMillis when it was made
- * @param updatedEpochMillis when it last changed
- * @param sharing who else may see and change it
+ * @param createdEpochMillis creation time
+ * @param updatedEpochMillis time of the last change
+ * @param sharing the roles that may view and edit it
  * @param authorship determines the permissions with which it runs unattended
  */
 public record ContentSummary(
@@ -33,7 +33,7 @@ public record ContentSummary(
     Sharing sharing,
     Authorship authorship) {
 
-  /** The same of an object that everybody may see. */
+  /** Creates the summary of an object that all users may view. */
   public ContentSummary(
       ContentKey key,
       String title,
@@ -58,24 +58,24 @@ public record ContentSummary(
         new Authorship(List.of(ownerId), updatedEpochMillis));
   }
 
-  /** The name of its owner. */
+  /** Returns the owner's user name. */
   public String owner() {
     return Ids.name(ownerId);
   }
 
-  /** Whether it is the caller's, as everything is an administrator's. */
+  /** Returns whether the caller is the owner or an administrator. */
   public boolean isOwnedBy(Caller caller) {
     return caller.isAdminOr(ownerId);
   }
 
-  /** Whether the caller may see it. */
+  /** Returns whether the caller may view the object. */
   public boolean mayRead(Caller caller) {
     return sharing.readers().isEmpty()
         || isOwnedBy(caller)
         || sharing.readers().stream().anyMatch(caller::hasRole);
   }
 
-  /** Whether the caller may change it. */
+  /** Returns whether the caller may edit the object. */
   public boolean mayEdit(Caller caller) {
     return isOwnedBy(caller) || sharing.editors().stream().anyMatch(caller::hasRole);
   }

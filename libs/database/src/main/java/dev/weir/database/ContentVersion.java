@@ -1,9 +1,9 @@
 package dev.weir.database;
 
 /**
- * That somebody saved an object.
+ * An entry in the version history of an object.
  *
- * @param version 1 for the first, one more with each change
- * @param savedBy the principal
+ * @param version starts at 1 and increases with each change
+ * @param savedBy the principal who saved this version
  */
 public record ContentVersion(long version, String savedBy, long savedEpochMillis) {}

@@ -7,16 +7,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Dashboards and notebooks as they were saved. {@link ContentRepository} writes them. Thread-safe.
+ * Reads the version history of dashboards and notebooks, which {@link ContentRepository} writes.
+ * Thread-safe.
  */
 public final class ContentVersionRepository {
-  /** An object keeps so many versions; older ones are forgotten. */
+  /** Maximum number of versions per object. Older versions are deleted. */
   public static final int VERSIONS_MAX = 100;
 
-  /** And no more bytes of them, however few versions that are. */
+  /** Maximum total size of an object's versions. The newest version is always retained. */
   private static final long BYTES_MAX = 64L << 20;
 
-  /** A notebook is saved while it is typed: all that is saved in such a time is one version. */
+  /**
+   * Notebooks are autosaved while users type, so all saves within one such interval count as one
+   * version.
+   */
   private static final long TYPED_MILLIS = Duration.ofMinutes(5).toMillis();
 
   private static final String BY_KEY = " WHERE tenant = ? AND kind = ? AND slug = ?";
@@ -27,7 +31,7 @@ public final class ContentVersionRepository {
     this.database = database;
   }
 
-  /** The versions of an object, the newest first. */
+  /** Lists the versions of an object, newest first. */
   public List<ContentVersion> list(ContentKey key) {
     return database.transact(
         connection ->
@@ -40,7 +44,7 @@ public final class ContentVersionRepository {
                 values(key)));
   }
 
-  /** The resource of one version, JSON. */
+  /** Returns the resource of one version as JSON. */
   public Optional<String> find(ContentKey key, long version) {
     return database.transact(
         connection ->
@@ -58,7 +62,7 @@ public final class ContentVersionRepository {
       throws SQLException {
     ContentKey key = content.key();
     if (key.kind() == ContentKind.REPORT) {
-      // Nothing shows versions of reports.
+      // Reports have no version history in the UI.
       return;
     }
     long savedAt = content.summary().updatedEpochMillis();

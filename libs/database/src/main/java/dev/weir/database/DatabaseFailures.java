@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.sql.SQLException;
 
-/** What a failure of the metadata database means to whoever asked. */
+/** Translates JDBC failures of the metadata database to {@link WeirException}. */
 final class DatabaseFailures {
   // H2's own codes; other databases report a lost connection by SQL state 08xxx.
   private static final int H2_ALREADY_OPEN = 90020;
@@ -24,15 +24,16 @@ final class DatabaseFailures {
       return new WeirException(
           ErrorCode.DISK_FULL,
           "The metadata database cannot write: the disk is full. Nothing was changed.",
-          "Free space in the data folder and try again.",
+          "Free up disk space and try again.",
           failure);
     }
     if (failure.getSQLState() != null && failure.getSQLState().startsWith("23")) {
       return new WeirException(
-          ErrorCode.ALREADY_EXISTS, "There is such an object already.", null, failure);
+          ErrorCode.ALREADY_EXISTS, "The object already exists.", null, failure);
     }
     if (failure.getSQLState() != null && failure.getSQLState().startsWith("22")) {
-      // A data exception: repeating the statement cannot help. H2's message contains the value.
+      // A data exception, so retrying cannot help. H2's message is omitted because it contains the
+      // value.
       return new WeirException(
           ErrorCode.BAD_REQUEST,
           "The metadata database cannot store a value: "
@@ -50,20 +51,21 @@ final class DatabaseFailures {
           new WeirException(
               ErrorCode.DATA_FOLDER_IN_USE,
               "The metadata database is in use by another process.",
-              "Stop the other process, or choose another data folder.",
+              "Stop the other process, or choose another data directory.",
               failure);
       case H2_IO, H2_IO_NAMED, H2_CORRUPT, H2_OTHER_VERSION, H2_READ_ONLY, H2_CANNOT_OPEN ->
           new WeirException(
               ErrorCode.DATA_FOLDER_UNUSABLE,
               "The metadata database cannot be read or written: " + failure.getMessage(),
-              "Check that the data folder belongs to this user, can be written, and comes from this"
-                  + " version.",
+              "Check that the data directory belongs to this user, is writable, and was"
+                  + " created by a compatible version.",
               failure);
       default ->
           new WeirException(
               ErrorCode.UNAVAILABLE,
               "The metadata database is unavailable: " + failure.getMessage(),
-              "Try again. Weir reconnects by itself; if the error persists, check the database server.",
+              "Try again. Weir reconnects automatically; if the error persists, check "
+                  + "the database server.",
               failure);
     };
   }
@@ -73,7 +75,7 @@ final class DatabaseFailures {
       return true;
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      // The JDK has no type for it: this is the operating system's own text.
+      // The JDK has no exception type for a full disk, so match the operating system's message.
       if (cause instanceof IOException
           && !(cause instanceof FileSystemException named && named.getReason() == null)
           && String.valueOf(cause.getMessage()).contains("No space left")) {
