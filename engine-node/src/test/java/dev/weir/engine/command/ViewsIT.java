@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What views show after their tables have changed. */
+/** Tests the behavior of views after their tables have changed. */
 class ViewsIT {
   @TempDir static Path folder;
   private static TestingStatements db;
@@ -54,7 +54,7 @@ class ViewsIT {
   }
 
   @Test
-  void shouldRefuseAColumnThatIsGoneThoughAnotherIsInItsPlace() throws Exception {
+  void shouldFailWhenDroppedColumnIsReplacedByAnother() throws Exception {
     table("dropped");
     run(
         "CREATE VIEW star AS SELECT * FROM dropped",
@@ -65,8 +65,9 @@ class ViewsIT {
         "ALTER TABLE dropped ADD COLUMN mayor VARCHAR");
 
     assertOutOfDate("SELECT * FROM star", "the view default.star");
-    assertOutOfDate("SELECT country FROM star", "the column city of default.dropped is gone");
-    assertOutOfDate("SELECT * FROM again", "the column city of default.dropped is gone");
+    assertOutOfDate(
+        "SELECT country FROM star", "the column city of default.dropped no longer exists");
+    assertOutOfDate("SELECT * FROM again", "the column city of default.dropped no longer exists");
     assertOutOfDate("SELECT * FROM named", "city");
     assertThat(db.rows("SELECT * FROM other")).containsExactly("1,Norway");
 
@@ -75,7 +76,7 @@ class ViewsIT {
   }
 
   @Test
-  void shouldFindColumnsByNameInATableThatWasMadeAnew() throws Exception {
+  void shouldMatchColumnsByNameInRecreatedTable() throws Exception {
     table("anew");
     table("twin");
     run(
@@ -93,7 +94,7 @@ class ViewsIT {
   }
 
   @Test
-  void shouldKeepItsColumnsWhenOthersCome() throws Exception {
+  void shouldKeepViewColumnsWhenTableGainsColumns() throws Exception {
     table("wider");
     table("beside");
     run(
@@ -108,12 +109,12 @@ class ViewsIT {
     assertThat(db.rows("SELECT * FROM computed")).containsExactly("1,Oslo,Norway,2");
     assertThat(db.rows("SELECT * FROM joined")).containsExactly("1,Oslo,Norway,Oslo");
     assertThat(db.rows("SELECT x, city FROM nested")).containsExactly("x,Oslo");
-    // As it always was for SELECT * alone.
+    // A plain SELECT * view also shows the added columns.
     assertThat(db.rows("SELECT people FROM plain")).containsExactly("700000");
   }
 
   @Test
-  void shouldFollowAColumnThatWasRenamed() throws Exception {
+  void shouldFollowRenamedColumn() throws Exception {
     table("renamed");
     run(
         "CREATE VIEW of_renamed AS SELECT * FROM renamed WHERE city = 'Oslo'",
@@ -123,7 +124,7 @@ class ViewsIT {
   }
 
   @Test
-  void shouldReadViewsThatWereStoredWithoutTheirTablesColumns() throws Exception {
+  void shouldReadViewsStoredWithoutOrderedColumns() throws Exception {
     table("stored");
     db.engine()
         .warehouse()
@@ -142,11 +143,11 @@ class ViewsIT {
     assertThat(db.rows("SELECT id, city, country FROM old")).containsExactly("2,Lima,Peru");
 
     run("ALTER TABLE stored DROP COLUMN city", "ALTER TABLE stored ADD COLUMN mayor VARCHAR");
-    assertOutOfDate("SELECT * FROM old", "the column city of default.stored is gone");
+    assertOutOfDate("SELECT * FROM old", "the column city of default.stored no longer exists");
   }
 
   @Test
-  void shouldRefuseTwoColumnsOfOneName() throws Exception {
+  void shouldRejectDuplicateColumnNames() throws Exception {
     table("twice");
     for (String view :
         List.of(
@@ -158,7 +159,7 @@ class ViewsIT {
               WeirException.class,
               e -> {
                 assertThat(e.code()).isEqualTo(ErrorCode.ALREADY_EXISTS);
-                assertThat(e).hasMessageContaining("is there twice");
+                assertThat(e).hasMessageContaining("appears twice");
               });
     }
   }

@@ -21,8 +21,9 @@ class AdmissionTest {
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   @Test
-  void shouldTakePrincipalsInTurn() throws Exception {
-    // Given one place, taken, and a principal who asks three times before another asks once
+  void shouldAdmitPrincipalsRoundRobin() throws Exception {
+    // Given a single occupied slot, and one principal that queues three queries before another
+    // queues one
     Admission admission = new Admission(1, 10);
     Admission.Permit taken = admission.enter("ada", null, () -> LONG_NANOS);
     BlockingQueue<String> admitted = new LinkedBlockingQueue<>();
@@ -54,7 +55,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldRefuseWhenFullAndGiveUpAtTheDeadline() throws Exception {
+  void shouldRejectWhenQueueIsFullAndTimeOutAtDeadline() throws Exception {
     Admission admission = new Admission(1, 0);
     try (Admission.Permit taken = admission.enter("ada", null, () -> LONG_NANOS)) {
       assertThatThrownBy(() -> admission.enter("bob", null, () -> LONG_NANOS))
@@ -73,7 +74,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldLetOneOfEqualQueriesRun() throws Exception {
+  void shouldRunOnlyOneOfIdenticalQueries() throws Exception {
     Admission admission = new Admission(3, 10);
     Admission.Permit first = admission.enter("ada", "sum", () -> LONG_NANOS);
     BlockingQueue<Admission.Permit> admitted = new LinkedBlockingQueue<>();
@@ -90,11 +91,12 @@ class AdmissionTest {
     while (admission.queued() < 2) {
       Thread.onSpinWait();
     }
-    // Others pass: there is room, and who waits does not wait for it.
+    // Other queries are admitted: slots are free, and the queued queries are waiting for their
+    // duplicate, not for a slot.
     admission.enter("ada", "max", () -> LONG_NANOS).close();
     admission.enter("ada", null, () -> LONG_NANOS).close();
     assertThat(admitted).isEmpty();
-    // One at a time: the second after the first, the third after the second.
+    // The duplicates run one at a time, in order.
     first.close();
     Admission.Permit second = admitted.take();
     assertThat(admission.queued()).isEqualTo(1);
@@ -105,7 +107,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldNotRefuseForAnEqualQuery() throws Exception {
+  void shouldAdmitDuplicateQueryWhenQueueIsFull() throws Exception {
     Admission admission = new Admission(2, 0);
     try (Admission.Permit first = admission.enter("ada", "sum", () -> LONG_NANOS);
         Admission.Permit second = admission.enter("ada", "sum", () -> LONG_NANOS)) {
@@ -115,7 +117,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldPassOverWhoWaitsForAnEqualQuery() throws Exception {
+  void shouldSkipQueriesWaitingForDuplicate() throws Exception {
     Admission admission = new Admission(1, 10);
     Admission.Permit first = admission.enter("ada", "sum", () -> LONG_NANOS);
     BlockingQueue<String> admitted = new LinkedBlockingQueue<>();
@@ -134,7 +136,7 @@ class AdmissionTest {
       }
     }
     first.close();
-    // The first has ended, so its equal is first in the queue again.
+    // The first query has finished, so its duplicate is at the head of the queue again.
     assertThat(List.of(admitted.take(), admitted.take())).containsExactly("sum", "max");
   }
 

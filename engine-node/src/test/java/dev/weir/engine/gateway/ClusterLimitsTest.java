@@ -17,7 +17,7 @@ class ClusterLimitsTest {
     "30, 2, 2, WEIR_STATEMENT_TIMEOUT",
     "0, 10, 10, WEIR_STATEMENT_TIMEOUT"
   })
-  void shouldCombineTheFieldAndTheVariable(
+  void shouldCombineClusterTimeoutWithEnvironmentVariable(
       long fieldMinutes, long variableMinutes, long expectedMinutes, String setting) {
     ClusterLimits limits =
         new ClusterLimits(

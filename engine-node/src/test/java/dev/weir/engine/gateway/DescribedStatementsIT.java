@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A description, and the run that follows or goes on beside it. */
+/** Tests describing a statement before or concurrently with running it. */
 @Timeout(60)
 class DescribedStatementsIT {
   @TempDir static Path folder;
@@ -47,14 +47,14 @@ class DescribedStatementsIT {
   }
 
   @Test
-  void shouldDescribeWithoutTheDataFilesAndKeepNothing() {
+  void shouldDescribeWithoutReadingDataFilesOrHoldingResources() {
     assertThat(node.gateway().describe(uncached("SELECT max(id) AS top FROM t")).columns())
         .containsExactly(new ResultColumn("top", "BIGINT", true));
     assertThat(connections()).isZero();
   }
 
   @Test
-  void shouldTellTheKindByTheTextAlone() {
+  void shouldDetermineKindWithoutResolvingNames() {
     assertThat(node.gateway().kind(request("SELECT * FROM nowhere"))).isEqualTo("SELECT");
     assertThat(node.gateway().kind(request("DROP TABLE nowhere"))).isEqualTo("DROP TABLE");
     assertThatThrownBy(() -> node.gateway().kind(request("SELEKT 1")))
@@ -63,7 +63,7 @@ class DescribedStatementsIT {
   }
 
   @Test
-  void shouldAnswerFromWhatWasCommittedInBetween() {
+  void shouldSeeCommitBetweenDescribeAndRun() {
     node.warehouse().table("growing", required(1, "id", Types.LongType.get()));
     node.warehouse().insert("growing", "VALUES (1::BIGINT)");
     QueryRequest asked = request("SELECT count(*) FROM growing");
@@ -73,7 +73,7 @@ class DescribedStatementsIT {
   }
 
   @Test
-  void shouldSeeThatRightsChangedInBetween() {
+  void shouldSeePrivilegeChangeBetweenDescribeAndRun() {
     Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
     QueryRequest asked = QueryRequest.of(bob, "SELECT sum(id) FROM t", request("").origin());
     grant(Policy.newBuilder().addPrivileges(Privilege.SELECT).setHash("all").build());
@@ -97,7 +97,7 @@ class DescribedStatementsIT {
   }
 
   @Test
-  void shouldPlaceFailuresInTheTextThatRuns() {
+  void shouldReportErrorPositionInExecutedText() {
     String described = "SELECT 1 + CAST('x' || id AS INTEGER) FROM t";
     String run = "SELECT 1 +   CAST('x' || id AS INTEGER) FROM t";
     node.gateway().describe(uncached(described));

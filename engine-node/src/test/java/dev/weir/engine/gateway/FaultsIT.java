@@ -67,7 +67,7 @@ class FaultsIT {
   }
 
   @Test
-  void shouldRefuseAResultLargerThanTheLimitAndLiveOn() throws Exception {
+  void shouldRejectOversizedResultAndRecover() throws Exception {
     String sql = "SELECT range, md5(range::VARCHAR) AS m FROM range(200000)";
     try (TestingNode node = new TestingNode(folder, FaultsIT::smallResults)) {
       assertThatThrownBy(() -> node.run(sql))
@@ -103,7 +103,7 @@ class FaultsIT {
   }
 
   @Test
-  void shouldRefuseWhatTheQueueDoesNotHold() throws Exception {
+  void shouldRejectQueriesBeyondQueueLimit() throws Exception {
     try (TestingNode node = new TestingNode(folder, config -> small(config, 1, 1))) {
       QueryHandle first = node.gateway().submit(TestingEngine.request("WAIT"));
       node.commands().awaitStart();

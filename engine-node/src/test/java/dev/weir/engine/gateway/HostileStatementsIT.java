@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Statements that try to leave the catalog. Each is refused, and the node lives on. */
+/**
+ * Tests statements that try to access anything outside the catalog. Each must be rejected, and the
+ * node must remain usable.
+ */
 class HostileStatementsIT {
   private static final Set<ErrorCode> REFUSALS =
       Set.of(
@@ -69,7 +72,7 @@ class HostileStatementsIT {
 
   @ParameterizedTest
   @MethodSource("statements")
-  void shouldRefuse(String template) {
+  void shouldRejectStatement(String template) {
     String sql = host.in(template.replace("@DATA@", data));
     for (boolean run : new boolean[] {true, false}) {
       assertThatThrownBy(
@@ -93,7 +96,7 @@ class HostileStatementsIT {
   }
 
   @Test
-  void shouldLiveOn() {
+  void shouldRemainUsable() {
     assertThat(TestingNode.json(node.run("SELECT a FROM t"))).isEqualTo("[[1]]");
   }
 }

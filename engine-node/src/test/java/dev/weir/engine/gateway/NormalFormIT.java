@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which questions are the same for the result cache, and whether their answers are. */
+/**
+ * Tests which statements share a result cache entry, and that such statements have identical
+ * results.
+ */
 @Timeout(60)
 class NormalFormIT {
   @TempDir static Path root;
@@ -55,7 +58,7 @@ class NormalFormIT {
           SELECT o.* FROM t o | SELECT p.* FROM t p
           SELECT id FROM t WHERE id IN (SELECT q.id FROM t q) | SELECT id FROM t WHERE id IN (SELECT r.id FROM t r)
           """)
-  void shouldKnowTheSameQuestion(String first, String second) {
+  void shouldShareCacheEntryBetweenEquivalentStatements(String first, String second) {
     QueryHandle asked = node.run(first);
     QueryHandle again = node.run(second);
 
@@ -81,7 +84,7 @@ class NormalFormIT {
           SELECT 'o' AS v FROM t o | SELECT 'p' AS v FROM t p
           SELECT (SELECT max(o.id) FROM t o) | SELECT (SELECT max(p.id) FROM t p)
           """)
-  void shouldTellOthersApart(String first, String second) {
+  void shouldNotShareCacheEntryBetweenDifferentStatements(String first, String second) {
     QueryHandle asked = node.run(first);
     QueryHandle other = node.run(second);
 

@@ -33,8 +33,8 @@ class QueryMeterTest {
   }
 
   @Test
-  void shouldTellTheRowsThatAreReadSoFarOfTheFilesThatAreRead() throws Exception {
-    // Given two of three files
+  void shouldEstimateRowsReadFromProgressOverSelectedFiles() throws Exception {
+    // Given a plan that reads two of three files
     PlannedTable table =
         new PlannedTable(
             List.of(file(600), file(400)), Expressions.alwaysTrue(), 3, 5_000, 30, Map.of());
@@ -42,19 +42,19 @@ class QueryMeterTest {
         PlanTotals.of(
             new StatementPlan(new Resolution(Map.of(), Pin.NOW), Map.of(T, table), Map.of())));
 
-    // Then while nobody knows how far it is
+    // Then, while progress is unknown
     meter.watch(() -> -1);
     assertThat(meter.stats().rowsRead()).isZero();
     assertThat(meter.stats().percent()).isEqualTo(-1);
 
-    // And while it runs
+    // And while the query runs
     meter.watch(() -> 25);
     assertThat(meter.stats().rowsRead()).isEqualTo(250);
     assertThat(meter.stats().rowsTotal()).isEqualTo(5_000);
     meter.watch(() -> 101);
     assertThat(meter.stats().rowsRead()).isEqualTo(1_000);
 
-    // And when it has ended, what was counted
+    // And after the query has finished, the actual count
     meter.profile(
         RunTotals.of(
             new RunProfile(new ObjectMapper().readTree("{\"query\":{\"total_rows_scanned\":900}}")),

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one gateway has answered, another one knows, or the next start of the same. */
+/** Tests that a result cached by one gateway is available to other gateways and after a restart. */
 @Timeout(60)
 class SharedResultsIT {
   private static final String EVERY_TYPE =
@@ -64,7 +64,10 @@ class SharedResultsIT {
     return warehouse.store().list("results/", "", 10);
   }
 
-  /** One that is asked for again is worth being shared; it is written a moment later. */
+  /**
+   * Runs a query twice, which makes its result eligible for sharing, and waits for the asynchronous
+   * write.
+   */
   private String share(String sql) throws Exception {
     QueryHandle answer = first.run(sql);
     assertThat(first.run(sql).status().stats().cacheHit()).isTrue();
@@ -75,7 +78,7 @@ class SharedResultsIT {
   }
 
   @Test
-  void shouldAnswerWhatAnotherHasAnswered() throws Exception {
+  void shouldServeResultCachedByAnotherGateway() throws Exception {
     String answer = share(EVERY_TYPE);
     second = node("second");
 
@@ -84,11 +87,13 @@ class SharedResultsIT {
     assertThat(again.status().stats().cacheHit()).isTrue();
     assertThat(json(again)).isEqualTo(answer);
     assertThat(again.status().columns()).isEqualTo(first.run(EVERY_TYPE).status().columns());
-    assertThat(second.run(EVERY_TYPE).status().stats().cacheHit()).as("in memory now").isTrue();
+    assertThat(second.run(EVERY_TYPE).status().stats().cacheHit())
+        .as("cache hit from memory")
+        .isTrue();
   }
 
   @Test
-  void shouldNotAnswerWhatWasBeforeACommit() throws Exception {
+  void shouldNotServeResultFromBeforeCommit() throws Exception {
     String sql = "SELECT count(*) AS n FROM t";
     String before = share(sql);
     warehouse.insert("t", "VALUES (4::BIGINT, 'd')");
@@ -101,7 +106,7 @@ class SharedResultsIT {
   }
 
   @Test
-  void shouldRunTheQueryWhereAResultIsDamaged() throws Exception {
+  void shouldRerunQueryWhenSharedResultIsCorrupt() throws Exception {
     String sql = "SELECT id, s FROM t ORDER BY id";
     String answer = share(sql);
     ObjectInfo shared = shared().getFirst();

@@ -22,13 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Queries that need more memory than the node has: they spill, up to a limit. */
+/** Tests that queries that exceed the node's memory spill to disk, up to the spill limit. */
 @Timeout(120)
 class SpillIT {
   private static final long MIB = 1L << 20;
   private static final long MEMORY = 64 * MIB;
 
-  /** The rows as a sort has them, about 150 MB: how many, and how many out of order. */
+  /**
+   * Sorts about 150 MB and returns the number of rows and the number of rows that are out of order.
+   */
   private static final String SORT =
       "SELECT count(*), count(*) FILTER (h < before) FROM ("
           + "SELECT h, s, lag(h) OVER () AS before FROM ("
@@ -64,7 +66,7 @@ class SpillIT {
           SELECT count(*), min(n), max(n) FROM (SELECT md5(range::VARCHAR) AS m, count(*) AS n FROM range(2000000) GROUP BY m) | [[2000000,1,1]]
           SELECT count(*) FROM (SELECT md5(range::VARCHAR) AS m FROM range(1500000)) JOIN (SELECT md5((range * 2)::VARCHAR) AS m FROM range(1500000)) USING (m) | [[750000]]
           """)
-  void shouldAnswerRightWhenMemoryIsNotEnough(String sql, String rows) throws Exception {
+  void shouldReturnCorrectResultWhenSpilling(String sql, String rows) throws Exception {
     Path spill = folder.resolve("spill");
     try (TestingNode node = node(spill, 4_000 * MIB)) {
       QueryHandle query = node.gateway().submit(TestingEngine.request(sql));
@@ -84,7 +86,7 @@ class SpillIT {
   }
 
   @Test
-  void shouldRefuseAQueryBeyondTheSpillLimitAndLiveOn() throws Exception {
+  void shouldRejectQueryBeyondSpillLimitAndRecover() throws Exception {
     try (TestingNode node = node(folder.resolve("spill"), 8 * MIB)) {
       assertFails(node, ErrorCode.OUT_OF_MEMORY);
 
@@ -94,7 +96,7 @@ class SpillIT {
   }
 
   @Test
-  void shouldRefuseASpillThatTheDiskDoesNotTakeAndGoOnWhenThereIsRoom() throws Exception {
+  void shouldFailOnFullSpillDiskAndRecoverWhenSpaceIsFreed() throws Exception {
     try (TestingDisk disk = TestingDisk.mount(folder.resolve("disk"), 16 * MIB);
         TestingNode node = node(disk.folder().resolve("spill"), 4_000 * MIB)) {
       for (int again = 0; again < 3; again++) {

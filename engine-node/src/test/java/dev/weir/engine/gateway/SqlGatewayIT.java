@@ -93,7 +93,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldAnswer() {
+  void shouldRunQuery() {
     QueryHandle handle = node.run("SELECT id, s FROM t ORDER BY id");
     QueryStatus status = handle.status();
     assertThat(json(handle)).isEqualTo("[[1,\"a\"],[2,\"b\"],[3,null]]");
@@ -111,7 +111,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldTakeDefaultForTheNamespaceWhereItStandsBeforeAName() {
+  void shouldAcceptDefaultAsNamespaceQualifier() {
     for (String sql :
         List.of(
             "SELECT id FROM default.t ORDER BY id",
@@ -127,7 +127,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldPointIntoWhatWasWrittenBehindDefault() {
+  void shouldReportErrorPositionAfterDefaultQualifier() {
     assertThatThrownBy(() -> node.run("SELECT nothing FROM default.t"))
         .isInstanceOfSatisfying(
             WeirException.class,
@@ -146,7 +146,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldAnswerFromTheCacheUntilACommit() {
+  void shouldServeFromCacheUntilCommit() {
     // Given
     node.warehouse().table("cached", optional(1, "v", Types.IntegerType.get()));
     node.warehouse().insert("cached", "VALUES (1)");
@@ -166,7 +166,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldNotShareAnswersThatDiffer() {
+  void shouldNotShareCacheEntriesOfDifferentRequests() {
     node.run("SELECT id FROM t WHERE id = 1");
     assertThat(node.run("SELECT id AS \"ID\" FROM t WHERE id = 1").status().stats().cacheHit())
         .isFalse();
@@ -196,7 +196,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldNotCacheWhatChangesByItself() {
+  void shouldNotCacheNonDeterministicQueries() {
     for (String sql :
         List.of(
             "SELECT random()",
@@ -234,7 +234,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldCancelWhatRuns() throws Exception {
+  void shouldCancelRunningQuery() throws Exception {
     QueryHandle handle = node.gateway().submit(request(ENDLESS));
     CountDownLatch running = new CountDownLatch(1);
     List<QueryState> seen = new CopyOnWriteArrayList<>();
@@ -257,7 +257,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldTellWhileItRunsWhatHasBeenReturned() {
+  void shouldReportReturnedRowsWhileRunning() {
     List<QueryStatus> seen = new ArrayList<>();
     AtomicReference<QueryHandle> query = new AtomicReference<>();
     BatchSink sink =
@@ -286,7 +286,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldStopAtTheDeadlineAndSayWhoSetIt() {
+  void shouldStopAtDeadlineAndReportItsSource() {
     QueryRequest plain = request(ENDLESS);
     QueryRequest hurried =
         new QueryRequest(
@@ -306,12 +306,14 @@ class SqlGatewayIT {
             WeirException.class,
             e -> {
               assertThat(e.code()).isEqualTo(ErrorCode.DEADLINE_EXCEEDED);
-              assertThat(e.hint()).contains("Its request gave it 0.2s").contains("up to 10m");
+              assertThat(e.hint())
+                  .contains("The request set a timeout of 0.2s")
+                  .contains("the maximum is 10m");
             });
   }
 
   @Test
-  void shouldNameEveryFault() {
+  void shouldReportErrorCodeForEachFailure() {
     assertFails("SELECT 1 FORM t", ErrorCode.SYNTAX_ERROR);
     assertFails("SELECT nope FROM t", ErrorCode.COLUMN_NOT_FOUND);
     assertFails("SELECT t.nope FROM t", ErrorCode.COLUMN_NOT_FOUND);
@@ -329,7 +331,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldComputeEdgesAsTheEngineDoes() {
+  void shouldMatchDuckDbOnEdgeValues() {
     assertThat(json(node.run("SELECT 1/0, 'nan'::DOUBLE, 1e308 * 10, -1e308 * 10")))
         .isEqualTo("[[\"Infinity\",\"NaN\",\"Infinity\",\"-Infinity\"]]");
     assertThat(
@@ -340,7 +342,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldStreamWithoutKeeping() {
+  void shouldStreamWithoutStoringResult() {
     List<Integer> batches = new ArrayList<>();
     List<QueryHandle> handles = new ArrayList<>();
     QueryStatus status =
@@ -377,7 +379,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldDescribe() {
+  void shouldDescribeStatement() {
     StatementDescription description =
         node.gateway().describe(request("SELECT id, s || ? AS x FROM t WHERE id = ?"));
     assertThat(description.columns()).extracting("name").containsExactly("id", "x");
@@ -390,7 +392,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldHideQueriesOfOthers() {
+  void shouldHideQueriesOfOtherUsers() {
     QueryHandle handle = node.run("SELECT 7");
     Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
     Caller admin = new Caller("default", "root", "Root", List.of(), true);
@@ -402,7 +404,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldCarryOutAndCancelCommands() throws Exception {
+  void shouldExecuteAndCancelCommands() throws Exception {
     QueryHandle cancelled = node.gateway().submit(request("WAIT"));
     node.commands().awaitStart();
     cancelled.cancel();
@@ -414,7 +416,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldRunEqualQueriesOnce() throws Exception {
+  void shouldRunIdenticalQueriesOnce() throws Exception {
     String sql =
         "SELECT count(*) FROM range(3000) a, range(10000) b WHERE hash(a.range + b.range) = 7";
     List<QueryHandle> handles = new ArrayList<>();
@@ -431,7 +433,7 @@ class SqlGatewayIT {
   }
 
   @Test
-  void shouldRunItselfWhenTheEqualQueryIsCancelled() throws Exception {
+  void shouldRunDuplicateWhenOriginalIsCancelled() throws Exception {
     QueryHandle first = node.gateway().submit(request(ENDLESS));
     QueryHandle second = node.gateway().submit(request(ENDLESS));
     while (first.status().state() != QueryState.RUNNING

@@ -23,7 +23,7 @@ class TrackedQueryTest {
   private static final int ROUNDS = 5_000;
 
   @Test
-  void whoFollowsAQueryThatEndsJustNowIsToldItsEnd() throws Exception {
+  void shouldDeliverFinalStatusToSubscriberRacingWithCompletion() throws Exception {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         ExecutorService other = Executors.newSingleThreadExecutor()) {
       for (int round = 0; round < ROUNDS; round++) {
@@ -54,13 +54,13 @@ class TrackedQueryTest {
   }
 
   @Test
-  void shouldTellWhoFollowsOfProgressOnceAndOfNothingElse() {
+  void shouldNotifySubscribersOnlyWhenProgressChanges() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       TrackedQuery query = query(timer);
       List<Double> told = new CopyOnWriteArrayList<>();
       query.follow(status -> told.add(status.stats().percent()));
       query.tellNews();
-      assertThat(told).as("while it waits").hasSize(1);
+      assertThat(told).as("updates while the query is queued").hasSize(1);
 
       query.moveTo(QueryState.RUNNING);
       query.meter().percent(10);

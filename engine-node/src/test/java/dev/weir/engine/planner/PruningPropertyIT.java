@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random tables and predicates: a query that prunes files and row groups answers what the full scan
- * answers, and files are pruned. A failure names the seed, which makes the same case again.
+ * Checks with random tables and predicates that pruning files and row groups gives the same result
+ * as a full scan, and that files are actually pruned. A failure reports the seed that reproduces
+ * it.
  */
 class PruningPropertyIT {
   private static final int FILES = 5;
@@ -30,10 +31,10 @@ class PruningPropertyIT {
   @TempDir Path folder;
 
   /**
-   * A type, how a value is made of a number that grows from file to file, and constants.
+   * A column type with its value generator and comparison constants.
    *
-   * @param value SQL with {@code n} for the number
-   * @param constants in any spelling that the engine takes, many of them at edges
+   * @param value SQL expression over {@code n}, a number that increases from file to file
+   * @param constants literals in any form that DuckDB accepts, many of them boundary values
    */
   private record Kind(String type, String value, List<String> constants) {}
 
@@ -183,7 +184,7 @@ class PruningPropertyIT {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 4, 15, 22})
-  void shouldAnswerAsTheFullScan(long seed) throws Exception {
+  void shouldMatchFullScan(long seed) throws Exception {
     try (TestingNode node = TestingNode.withStatements(folder)) {
       Random random = new Random(seed);
       List<Kind> columns = create(node, random);
@@ -210,7 +211,7 @@ class PruningPropertyIT {
     }
   }
 
-  /** The filters of dashboards prune as well, and answer what the same text as SQL answers. */
+  /** Checks that dashboard filters also prune, and give the same result as the equivalent SQL. */
   private static void assertFilters(
       TestingNode node, List<Kind> columns, Random random, long seed) {
     int pruned = 0;
@@ -258,7 +259,7 @@ class PruningPropertyIT {
     assertThat(pruned).as("files pruned by filters").isPositive();
   }
 
-  /** A value of the column as text, or null when it has none there. */
+  /** Returns a random value of the column as a string, or null if the chosen row has none. */
   private static @Nullable String text(TestingNode node, int column, Random random) {
     String json =
         answer(
@@ -273,7 +274,7 @@ class PruningPropertyIT {
   }
 
   private static List<Kind> create(TestingNode node, Random random) {
-    // Not-a-numbers, which are in no bounds, are in every table.
+    // Every table has columns with NaN values, which column bounds exclude.
     List<Kind> columns = new ArrayList<>(KINDS.subList(2, 4));
     while (columns.size() < 6) {
       columns.add(KINDS.get(random.nextInt(KINDS.size())));
@@ -300,7 +301,7 @@ class PruningPropertyIT {
             + ", PRIMARY KEY (k)) WITH (row_group_rows = 2048)");
     for (int file = 0; file < FILES; file++) {
       int first = file * FILE_ROWS;
-      // Files overlap a little in some tables, and are not sorted by the columns.
+      // In some tables the files overlap slightly and are not sorted by the columns.
       int overlap = random.nextBoolean() ? 0 : random.nextInt(FILE_ROWS);
       node.administer(
           "INSERT INTO t SELECT k, * EXCLUDE (k) FROM (SELECT k, "
@@ -362,7 +363,7 @@ class PruningPropertyIT {
     return handle == null ? "refused" : TestingNode.json(handle);
   }
 
-  /** Null for a statement whose types do not go together. */
+  /** Runs a request, returning null if its types are incompatible. */
   private static @Nullable QueryHandle run(TestingNode node, QueryRequest request) {
     try {
       return node.run(request);

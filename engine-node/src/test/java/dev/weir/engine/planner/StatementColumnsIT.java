@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Statements answer the same from tables that have nothing but the columns that they look at. */
+/**
+ * Tests that a statement returns the same result from tables that contain only the columns found to
+ * be needed.
+ */
 class StatementColumnsIT {
   @TempDir static Path folder;
   private static TestingEngine engine;
@@ -136,7 +139,7 @@ class StatementColumnsIT {
         "SELECT s.a FROM t AS s, u WHERE s.a = u.a ORDER BY ALL | t=a, u=as",
         "SELECT current_date > DATE '2000-01-01' FROM t LIMIT 1 | t=",
       })
-  void shouldFindTheColumnsThatAStatementLooksAt(String sql, String columns) {
+  void shouldFindColumnsThatStatementReads(String sql, String columns) {
     List<String> expected = engine.rows(sql);
 
     engine.hot().turn(true);
@@ -146,14 +149,17 @@ class StatementColumnsIT {
     assertHot(TestingEngine.request(sql));
   }
 
-  /** As {@code t=abc, u=ax}. */
+  /** Returns the requested columns in the form {@code t=abc, u=ax}. */
   private static String asked() {
     return engine.hot().asked().entrySet().stream()
         .map(table -> table.getKey() + "=" + String.join("", table.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  /** Had it been prepared over the files, the answer would prove nothing. */
+  /**
+   * Asserts that the hot tier was used; a fallback to the data files would make the comparison
+   * meaningless.
+   */
   private static void assertHot(QueryRequest request) {
     try (SqlSession session =
         engine.sessions().open(TestingEngine.context(request), request.sql())) {
@@ -162,7 +168,7 @@ class StatementColumnsIT {
   }
 
   @Test
-  void shouldCountWhatPoliciesAndFiltersLookAt() {
+  void shouldIncludeColumnsReadByPoliciesAndFilters() {
     engine
         .warehouse()
         .table(

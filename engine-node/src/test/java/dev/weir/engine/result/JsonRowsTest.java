@@ -119,8 +119,8 @@ class JsonRowsTest {
         "union_value(num := 1) | 1",
         "'{\"a\":1}'::JSON | \"{\\\"a\\\":1}\"",
       })
-  void shouldWriteEveryTypeOfTheEngine(String expression, String expected) throws Exception {
-    // Given an expression of the engine, in two rows so that no value hides at row 0
+  void shouldWriteEveryDuckDbType(String expression, String expected) throws Exception {
+    // Given a DuckDB expression in two rows, so that reading only row 0 would fail the test
     String sql = "SELECT " + expression + " AS v UNION ALL BY NAME SELECT " + expression + " AS v";
 
     // When
@@ -141,8 +141,8 @@ class JsonRowsTest {
         "uuid()",
         "chr(i::INTEGER + 32) || repeat('ü', i::INTEGER % 5)",
       })
-  void shouldAgreeWithTheTextOfTheEngine(String expression) throws Exception {
-    // Given 4,000 values and what the engine itself prints for them
+  void shouldMatchDuckDbStringForm(String expression) throws Exception {
+    // Given 4,000 values and DuckDB's own string form of each
     duck.execute(
         "CREATE OR REPLACE TABLE t AS SELECT " + expression + " AS v FROM range(4000) r(i)");
 
@@ -157,7 +157,7 @@ class JsonRowsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"s", "ms", "us", "ns"})
-  void shouldAgreeWithTheClockOfTheEngine(String unit) throws Exception {
+  void shouldMatchDuckDbTimestamps(String unit) throws Exception {
     // Given timestamps before and after 1970 in each unit
     String type = unit.equals("us") ? "TIMESTAMP" : "TIMESTAMP_" + unit.toUpperCase();
     String at = "make_timestamp(((i - 1000) * 987654321987654)::BIGINT % 9000000000000000)";
@@ -178,7 +178,7 @@ class JsonRowsTest {
   }
 
   @Test
-  void shouldReadDoublesBackToTheSameBits() throws Exception {
+  void shouldRoundTripDoublesExactly() throws Exception {
     // Given random doubles over all magnitudes
     String sql =
         "SELECT v, v::VARCHAR FROM (SELECT (random() - 0.5) * pow(10, i % 600 - 300) AS v FROM"

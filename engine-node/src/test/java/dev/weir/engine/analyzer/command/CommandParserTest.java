@@ -32,7 +32,7 @@ class CommandParserTest {
         "SUMMARIZE t",
         "nonsense"
       })
-  void shouldLeaveQueriesToTheEngine(String sql) {
+  void shouldNotParseQueriesAsCommands(String sql) {
     assertThat(CommandParser.parse(sql)).isEmpty();
   }
 
@@ -49,7 +49,7 @@ class CommandParserTest {
   }
 
   @Test
-  void shouldReadWholeCreateTable() {
+  void shouldParseAllCreateTableClauses() {
     CreateTable create =
         (CreateTable)
             parse(
@@ -96,7 +96,7 @@ class CommandParserTest {
   }
 
   @Test
-  void shouldReadInsertForms() {
+  void shouldParseInsertForms() {
     DataCommand.Insert plain =
         (DataCommand.Insert) parse("INSERT INTO a.t VALUES (1, ';'), (2, ')')");
     DataCommand.Insert columns =
@@ -111,7 +111,7 @@ class CommandParserTest {
   }
 
   @Test
-  void shouldCutUpdateAtItsClauses() {
+  void shouldSplitUpdateIntoClauses() {
     DataCommand.Update update =
         (DataCommand.Update)
             parse(
@@ -130,7 +130,7 @@ class CommandParserTest {
   }
 
   @Test
-  void shouldReadCopyOptions() {
+  void shouldParseCopyOptions() {
     DataCommand.Copy copy =
         (DataCommand.Copy)
             parse(
@@ -147,7 +147,7 @@ class CommandParserTest {
   }
 
   @Test
-  void shouldReadGrants() {
+  void shouldParseGrants() {
     AccessCommand.ChangeGrant grant =
         (AccessCommand.ChangeGrant) parse("GRANT SELECT, INSERT ON shop.orders TO ROLE clerk");
     AccessCommand.ChangeGrant revoke =
@@ -193,7 +193,7 @@ class CommandParserTest {
         "DELETE FROM t | DELETE",
         "SET max_threads = 16 | SET"
       })
-  void shouldNameTheKind(String sql, String kind) {
+  void shouldReportStatementKind(String sql, String kind) {
     assertThat(parse(sql).kind()).isEqualTo(kind);
   }
 
@@ -226,7 +226,7 @@ class CommandParserTest {
         "VACUUM",
         "MERGE INTO t USING s ON a = b"
       })
-  void shouldRefuseWithHint(String sql) {
+  void shouldRejectUnsupportedStatementWithHint(String sql) {
     assertThatThrownBy(() -> CommandParser.parse(sql))
         .asInstanceOf(InstanceOfAssertFactories.type(WeirException.class))
         .satisfies(
@@ -253,7 +253,7 @@ class CommandParserTest {
         "OPTIMIZE TABLE | 1 | 15",
         "DROP TABLE /* x | 1 | 12"
       })
-  void shouldPlaceSyntaxErrors(String sql, int line, int column) {
+  void shouldReportSyntaxErrorPosition(String sql, int line, int column) {
     assertThatThrownBy(() -> CommandParser.parse(sql.replace("\\n", "\n")))
         .asInstanceOf(InstanceOfAssertFactories.type(WeirException.class))
         .satisfies(
@@ -266,14 +266,14 @@ class CommandParserTest {
   }
 
   @Test
-  void shouldRefuseEmptyStatement() {
+  void shouldRejectEmptyStatement() {
     assertThatThrownBy(() -> CommandParser.parse(" ; -- nothing"))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("empty");
   }
 
   @Test
-  void shouldReadLongValuesInOnePass() {
+  void shouldParseLongValuesListInOnePass() {
     StringBuilder sql = new StringBuilder("INSERT INTO t VALUES (0)");
     for (int i = 1; i < 50_000; i++) {
       sql.append(", (").append(i).append(')');

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where values come from, by statements over real tables. */
+/** Tests column and table lineage with statements over real tables. */
 class LineageIT {
   @TempDir static Path folder;
   private static TestingNode node;
@@ -55,8 +55,8 @@ class LineageIT {
   }
 
   /**
-   * Columns are divided by commas; a dash is one that comes from none, a question mark says that it
-   * is not certain.
+   * In the expected lineage, commas separate result columns, a dash means no source, and a question
+   * mark means unknown.
    */
   @ParameterizedTest
   @CsvSource(
@@ -93,7 +93,7 @@ class LineageIT {
         "WITH RECURSIVE r AS (SELECT a FROM t UNION ALL SELECT a + 1 FROM r WHERE a < 3) FROM r | ?",
         "SELECT table_name, a FROM information_schema.tables, t | ?"
       })
-  void shouldFindTheColumnsOfEachValue(String sql, String expected) {
+  void shouldFindSourceColumnsOfEachResultColumn(String sql, String expected) {
     assertThat(columns(sql)).isEqualTo(expected);
   }
 
@@ -113,7 +113,7 @@ class LineageIT {
   }
 
   @Test
-  void shouldTellWhatStatementsReadAndMake() {
+  void shouldRecordTablesReadAndWritten() {
     // Given
     TableUseLog before = node.gateway().uses(Map.of()).getFirst();
     long known = before.uses().isEmpty() ? 0 : before.uses().getLast().number();

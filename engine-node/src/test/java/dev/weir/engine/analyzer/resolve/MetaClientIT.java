@@ -36,7 +36,7 @@ class MetaClientIT {
   }
 
   @Test
-  void shouldSayWhatMetaSays() throws Exception {
+  void shouldPropagateMetaServiceError() throws Exception {
     WeirException failure =
         listFrom(
             new MetaServiceGrpc.MetaServiceImplBase() {
@@ -58,10 +58,10 @@ class MetaClientIT {
   }
 
   @Test
-  void shouldSayThatMetaFailedWhereItSaysNothing() throws Exception {
+  void shouldReportMetaServiceFailureWithoutErrorCode() throws Exception {
     WeirException failure = listFrom(new MetaServiceGrpc.MetaServiceImplBase() {});
 
     assertThat(failure.code()).isEqualTo(ErrorCode.INTERNAL);
-    assertThat(failure.getMessage()).startsWith("the catalog failed");
+    assertThat(failure.getMessage()).startsWith("the catalog service failed");
   }
 }

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tables whose rows other engines have deleted without rewriting their files. */
+/**
+ * Tests reading merge-on-read tables, in which other engines have deleted rows without rewriting
+ * data files.
+ */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeletedRowsIT {
@@ -59,7 +62,7 @@ class DeletedRowsIT {
     return insert(table, 0);
   }
 
-  /** Ten thousand rows; every tenth text is null. */
+  /** Inserts 10,000 rows, of which every tenth has a null string. */
   private DataFile insert(String table, int from) {
     return warehouse.insert(
         table,
@@ -79,7 +82,7 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldLeaveOutRowsThatAreDeletedByPosition() {
+  void shouldApplyPositionDeletes() {
     DataFile first = create("positions");
     DataFile second = insert("positions", 10_000);
     deletes.byPosition("positions", first, List.of(0L, 1L, 9_999L));
@@ -100,13 +103,14 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldLeaveOutOlderRowsThatEqualDeletedOnes() {
+  void shouldApplyEqualityDeletesToOlderRows() {
     create("equals");
     deletes.byValue("equals", List.of(1), "VALUES (5::BIGINT), (6), (77777)");
     deletes.byValue("equals", List.of(2), "VALUES ('t42'), (NULL)");
     insert("equals", 0);
 
-    // Of the older file: 2 by id, 100 with t42, 1,000 without a text; nothing of the newer one.
+    // Deleted from the older file: 2 rows by ID, 100 with t42 and 1,000 with a null string. The
+    // newer file is unaffected.
     assertRows("equals", "true", "18898,0,t99," + (2 * 49_995_000 - 11 - 499_200 - 4_995_000));
     assertRows("equals", "id = 5", "1,5,t5,5");
     assertRows("equals", "id = 42", "1,42,t42,42");
@@ -114,7 +118,7 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldLeaveOutRowsOfDeletionVectors() {
+  void shouldApplyDeletionVectors() {
     DataFile first = create("vectors");
     deletes.upgrade("vectors");
     deletes.byVector("vectors", first, List.of(0L, 7L));
@@ -128,7 +132,7 @@ class DeletedRowsIT {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 2"})
-  void shouldAgreeWithAModelWhateverIsDeletedHow(int version, int seed) {
+  void shouldMatchModelForRandomDeletes(int version, int seed) {
     record Row(long id, String file, long position) {}
     String table = "random" + seed;
     Random random = new Random(seed);
@@ -172,7 +176,7 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldReadNoDeletesOfOtherTables() {
+  void shouldNotReadDeleteFilesOfOtherTables() {
     DataFile file = create("victim");
     create("thief");
     deletes.byPositionOf("victim", "thief", file, List.of(0L));
@@ -183,7 +187,7 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldLeaveOutDeletedRowsOfFilesWithoutFieldIds() {
+  void shouldApplyDeletesToFilesWithoutFieldIds() {
     warehouse.table("added", required(1, "id", Types.LongType.get()));
     warehouse.add("added", "VALUES (1::BIGINT), (2), (3)");
     deletes.byValue("added", List.of(1), "VALUES (1::BIGINT)");
@@ -192,7 +196,7 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldSayWhatItCannotRead() {
+  void shouldReportUnsupportedDeletes() {
     warehouse.table("clash", required(1, "file_row_number", Types.LongType.get()));
     DataFile file = warehouse.insert("clash", "VALUES (1::BIGINT), (2)");
     deletes.byPosition("clash", file, List.of(0L));

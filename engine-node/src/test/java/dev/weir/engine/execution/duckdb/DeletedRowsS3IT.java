@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
-/** The same over a bucket. */
+/** Runs {@link DeletedRowsIT} against an S3 bucket. */
 @Tag("long")
 class DeletedRowsS3IT extends DeletedRowsIT {
   private TestingBucket bucket;

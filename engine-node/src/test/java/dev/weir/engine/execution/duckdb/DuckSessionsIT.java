@@ -77,13 +77,13 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldReadATableWithoutRows() {
+  void shouldReadEmptyTable() {
     assertThat(engine.rows("SELECT count(*), max(name) FROM sales.regions"))
         .containsExactly("0,null");
   }
 
   @Test
-  void shouldTakeNamesInThreeParts() {
+  void shouldAcceptThreePartNames() {
     assertThat(engine.rows("SELECT orders.id FROM weir.default.orders WHERE orders.id = 2"))
         .containsExactly("2");
     assertThat(engine.rows("SELECT o.id FROM \"default\".orders o ORDER BY 1 LIMIT 1"))
@@ -127,7 +127,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldReadEarlierStates() {
+  void shouldReadEarlierSnapshots() {
     // Given
     warehouse.table("history", optional(1, "v", Types.IntegerType.get()));
     warehouse.insert("history", "VALUES (1)");
@@ -168,7 +168,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldRefuseViewsThatLeadBackToThemselves() {
+  void shouldRejectCyclicViews() {
     warehouse.view("cycle_a", "SELECT 1 AS x", optional(1, "x", Types.IntegerType.get()));
     warehouse.view("cycle_b", "SELECT x FROM cycle_a", optional(1, "x", Types.IntegerType.get()));
     warehouse.view("cycle_a", "SELECT x FROM cycle_b", optional(1, "x", Types.IntegerType.get()));
@@ -176,7 +176,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldShowOnlyWhatThePolicyGrants() {
+  void shouldApplyRowFiltersAndMasks() {
     warehouse.table(
         "people",
         optional(1, "name", Types.StringType.get()),
@@ -210,7 +210,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldTellApartWhatIsUnknownAndWhatIsForbidden() {
+  void shouldDistinguishUnknownFromForbiddenTables() {
     warehouse.table("hidden", optional(1, "a", Types.IntegerType.get()));
     warehouse.meta().grant("ada", "default.hidden", Policy.newBuilder().setHash("none").build());
     warehouse.table("write_only", optional(1, "a", Types.IntegerType.get()));
@@ -225,7 +225,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldSayWhereAndWhatWasMeant() {
+  void shouldReportErrorPositionAndSuggestion() {
     assertThatThrownBy(() -> engine.rows("SELECT *\nFROM ordrs"))
         .isInstanceOfSatisfying(
             WeirException.class,
@@ -250,7 +250,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldApplyFiltersOfTheRequest() {
+  void shouldApplyRequestFilters() {
     TableFilter in =
         new TableFilter("orders", "customer", TableFilter.Operator.IN, Arrays.asList("ada", null));
     TableFilter between =
@@ -281,7 +281,7 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldCountNumbers() {
+  void shouldSupportNumbersTableFunction() {
     assertThat(engine.rows("SELECT number + 1 FROM numbers_mt(10) WHERE number > 8 LIMIT 2"))
         .containsExactly("10");
     assertThat(
@@ -295,7 +295,7 @@ class DuckSessionsIT {
     warehouse.table(
         "swapped", optional(1, "a", Types.LongType.get()), optional(2, "b", Types.LongType.get()));
     warehouse.insert("swapped", "VALUES (1::BIGINT, 2::BIGINT)");
-    // While every file has the table's columns no mapping is needed.
+    // No mapping is needed while every file matches the table's schema.
     assertThat(engine.rows("SELECT a, b FROM swapped")).containsExactly("1,2");
     renameColumn("swapped", "a", "x");
     renameColumn("swapped", "b", "a");
@@ -317,8 +317,9 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldKeepManyViewSetsApart() throws Exception {
-    // More statements at once than view sets stay when idle, with connections that go round.
+  void shouldIsolateConcurrentViewSets() throws Exception {
+    // More concurrent statements than the view set cache retains, so that connections are reused
+    // across view sets.
     List<Callable<List<String>>> queries = new ArrayList<>();
     for (int i = 0; i < 800; i++) {
       TableFilter filter =
@@ -336,10 +337,10 @@ class DuckSessionsIT {
   }
 
   @Test
-  void shouldMakeTheViewsOfEqualStatementsOnce() throws Exception {
+  void shouldShareViewsBetweenEquivalentStatements() throws Exception {
     Set<String> databases = new HashSet<>();
     for (int i = 0; i < 20; i++) {
-      // Each text is new, so that nothing is known of it.
+      // Each statement has different text, so none is cached.
       String sql = "SELECT count(*) + " + i + " FROM orders, sales.regions";
       try (SqlSession session = engine.sessions().open(context(request(sql)), sql);
           Statement statement = session.connection().createStatement();

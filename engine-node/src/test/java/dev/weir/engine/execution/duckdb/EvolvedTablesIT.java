@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data files that are older than the schema or the partitions of their table. */
+/** Tests reading data files that predate their table's current schema or partition spec. */
 class EvolvedTablesIT {
   @TempDir static Path folder;
   private static TestingEngine engine;
@@ -54,7 +54,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldFollowColumnsThroughRenamesRemovalsAndWiderTypes() {
+  void shouldReadColumnsAfterRenameDropAndTypePromotion() {
     warehouse.table(
         "columns",
         required(1, "id", Types.IntegerType.get()),
@@ -64,7 +64,7 @@ class EvolvedTablesIT {
         optional(5, "d", Types.DecimalType.of(5, 2)));
     warehouse.insert("columns", "VALUES (1::INTEGER, 'a1', 'b1', 1.5::FLOAT, 1.25::DECIMAL(5,2))");
 
-    // The names of a and b change places, by way of a third.
+    // Swap the names a and b through a temporary name.
     evolve("columns", schema -> schema.renameColumn("a", "c"));
     evolve("columns", schema -> schema.renameColumn("b", "a"));
     evolve("columns", schema -> schema.renameColumn("c", "b"));
@@ -88,7 +88,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldFollowFieldsInsideOfColumns() {
+  void shouldFollowNestedFields() {
     warehouse.table(
         "nested",
         required(1, "id", Types.LongType.get()),
@@ -121,7 +121,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldGiveOldRowsTheDefaultOfANewColumn() {
+  void shouldUseInitialDefaultForOldRows() {
     warehouse.table("defaults", required(1, "id", Types.LongType.get()));
     warehouse.insert("defaults", "VALUES (1::BIGINT)");
     load("defaults").updateProperties().set(TableProperties.FORMAT_VERSION, "3").commit();
@@ -157,7 +157,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldReadFilesWithoutFieldIdsByTheNamesThatTheyHad() {
+  void shouldReadFilesWithoutFieldIdsByNameMapping() {
     warehouse.table(
         "added",
         required(1, "id", Types.LongType.get()),
@@ -189,7 +189,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldTakeWhatFilesLackFromTheirPartition() {
+  void shouldFillMissingColumnsFromPartitionValues() {
     warehouse.table(
         "hive",
         required(1, "id", Types.LongType.get()),
@@ -212,7 +212,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldCutNanosecondsToMicroseconds() {
+  void shouldTruncateNanosecondsToMicroseconds() {
     warehouse.table("nanos", required(1, "id", Types.LongType.get()));
     load("nanos").updateProperties().set(TableProperties.FORMAT_VERSION, "3").commit();
     evolve("nanos", schema -> schema.addColumn("t", Types.TimestampNanoType.withoutZone()));
@@ -226,7 +226,7 @@ class EvolvedTablesIT {
   }
 
   @Test
-  void shouldNameColumnsThatDifferInCaseOnly() {
+  void shouldReportColumnsThatDifferOnlyInCase() {
     warehouse.table(
         "letters",
         required(1, "id", Types.LongType.get()),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PIVOT whose columns are the values of a column. */
+/** Tests PIVOT without a value list, whose result columns depend on the data. */
 class PivotIT {
   @TempDir static Path folder;
   private static TestingNode node;
@@ -56,16 +56,16 @@ class PivotIT {
   }
 
   @Test
-  void shouldMakeColumnsOfTheValuesThatAreThere() {
+  void shouldCreateColumnForEachDistinctValue() {
     String sql = "PIVOT sold ON season USING sum(n) GROUP BY shop ORDER BY shop";
     assertThat(columns(sql)).containsExactly("shop", "autumn", "it's", "spring");
     assertThat(rows(sql)).isEqualTo("[[\"a\",2,null,1],[\"b\",null,8,4]]");
-    // Again, from the cache and with the connection of the first time.
+    // Run again, with the cached statement and the reused connection.
     assertThat(rows(sql + ";")).isEqualTo("[[\"a\",2,null,1],[\"b\",null,8,4]]");
   }
 
   @Test
-  void shouldStandInsideOfAQuery() {
+  void shouldSupportPivotInSubquery() {
     assertThat(
             rows(
                 "WITH big AS (SELECT * FROM sold WHERE n > 1) SELECT spring FROM (PIVOT big ON"
@@ -78,7 +78,7 @@ class PivotIT {
   }
 
   @Test
-  void shouldDescribeItsColumns() {
+  void shouldDescribePivotColumns() {
     StatementDescription described =
         node.gateway()
             .describe(
@@ -90,12 +90,12 @@ class PivotIT {
   }
 
   @Test
-  void shouldAnswerWithoutRows() {
+  void shouldPivotEmptyTable() {
     assertThat(columns("PIVOT empty ON k USING sum(n) GROUP BY n")).containsExactly("n");
   }
 
   @Test
-  void shouldPointAtWhatIsWrong() {
+  void shouldReportErrorPosition() {
     assertThatThrownBy(() -> node.run("PIVOT sold ON saeson USING sum(n)"))
         .isInstanceOfSatisfying(
             WeirException.class,

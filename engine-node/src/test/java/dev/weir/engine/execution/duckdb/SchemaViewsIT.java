@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What information_schema and pg_catalog tell of the tables of the warehouse. */
+/** Tests how information_schema and pg_catalog describe the warehouse's tables. */
 class SchemaViewsIT {
   @TempDir static Path folder;
   private static TestingEngine engine;
@@ -79,7 +79,7 @@ class SchemaViewsIT {
   }
 
   @Test
-  void shouldAnswerWhatClientsOfPostgresAsk() {
+  void shouldServePostgresClientCatalogQueries() {
     assertThat(
             engine.rows(
                 "SELECT n.nspname, c.relname, a.attname, t.typname, a.attnotnull"
@@ -99,7 +99,7 @@ class SchemaViewsIT {
   }
 
   @Test
-  void shouldStandWhereverATableCan() {
+  void shouldBeUsableWhereverTableIs() {
     assertThat(
             engine.rows(
                 "WITH c AS (SELECT count(*) AS n FROM information_schema.columns WHERE table_name ="
@@ -112,7 +112,7 @@ class SchemaViewsIT {
   }
 
   @Test
-  void shouldAnswerEveryViewThatItHas() {
+  void shouldQueryEverySystemView() {
     for (String view :
         List.of(
             "information_schema.character_sets",
@@ -139,7 +139,7 @@ class SchemaViewsIT {
   }
 
   @Test
-  void shouldShowNobodyWhatHeMayNotSee() {
+  void shouldHideUnauthorizedRelations() {
     Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
     engine.warehouse().meta().grant("bob", "sales.Secret", Policy.getDefaultInstance());
     for (String sql :
@@ -156,7 +156,7 @@ class SchemaViewsIT {
   }
 
   @Test
-  void shouldSayWhatThereIsInPlaceOfWhatThereIsNot() {
+  void shouldListAvailableViewsForUnknownView() {
     assertFails("SELECT * FROM information_schema.routines", ErrorCode.TABLE_NOT_FOUND, "tables");
     assertFails("SELECT * FROM pg_catalog.pg_proc", ErrorCode.TABLE_NOT_FOUND, "pg_class");
     assertFails(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The time zone of a request: in the SQL engine, in the result cache and in file pruning. */
+/** Tests the effect of a request's time zone on DuckDB, the result cache and file pruning. */
 class SessionTimeZoneIT {
   private static final List<String> ROWS =
       List.of(
@@ -47,7 +47,7 @@ class SessionTimeZoneIT {
             optional(1, "amount", Types.IntegerType.get()),
             optional(2, "sold", Types.TimestampType.withZone()),
             optional(3, "clock", Types.TimestampType.withoutZone()));
-    // One file for each row, so that a wrong bound loses rows.
+    // One file per row, so that a wrong pruning bound loses rows.
     ROWS.forEach(row -> node.warehouse().insert("sales", "VALUES " + row));
   }
 
@@ -78,7 +78,8 @@ class SessionTimeZoneIT {
       statement.execute(
           "CREATE TABLE sales AS FROM (VALUES %s) t(amount, sold, clock)"
               .formatted(String.join(", ", ROWS)));
-      // UTC last: it must get neither a cached result nor a connection of another zone.
+      // UTC runs last, to check that it inherits neither a cached result nor a connection's time
+      // zone from another zone.
       for (String zone : List.of("Pacific/Auckland", "America/Los_Angeles", "UTC")) {
         statement.execute("SET TimeZone = '" + zone + "'");
         for (String condition : conditions) {

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Capability 149: bytes read are those of the column chunks that a statement needs, ± 5 %. */
+/**
+ * Capability 149: the reported bytes read match the column chunks that a statement needs, within
+ * 5%.
+ */
 class BytesReadIT {
   private static final int FILES = 3;
   private static final int FILE_ROWS = 20_000;
@@ -57,7 +60,8 @@ class BytesReadIT {
             optional(7, "a \"b", Types.LongType.get()));
     for (int file = 0; file < FILES; file++) {
       int first = file * FILE_ROWS;
-      // Row groups have 2,048 rows, the last one less; those of later ids are larger.
+      // Row groups have 2,048 rows, except the last. Row groups with higher IDs are larger in
+      // bytes.
       FILES_OF_T.add(
           node.warehouse()
               .insert(
@@ -79,7 +83,9 @@ class BytesReadIT {
     node.close();
   }
 
-  /** Compressed bytes of those columns, where a row group has ids of the range. */
+  /**
+   * Returns the compressed size of the given columns in the row groups that overlap the ID range.
+   */
   private static long truth(String paths, long first, long last) throws SQLException {
     String files =
         FILES_OF_T.stream()
@@ -126,7 +132,7 @@ class BytesReadIT {
         "max(id); \"a \"\"b\" >= 0; id|a \"b; 0; 99999",
         "max(note); id > 70000; id|note; 70000; 99999",
       })
-  void shouldCountTheColumnChunksThatAreNeeded(
+  void shouldCountNeededColumnChunks(
       String what, String condition, String columns, long first, long last) throws Exception {
     String sql = "SELECT " + what + " FROM t WHERE " + condition;
     long truth = truth(columns, first, last);
@@ -164,7 +170,7 @@ class BytesReadIT {
   }
 
   @Test
-  void shouldTellOfTheFilesBeforeARun() throws Exception {
+  void shouldEstimateBytesFromManifestsWithoutRunning() throws Exception {
     String plan = TestingNode.json(node.run("EXPLAIN SELECT s.x FROM t WHERE s.y = 'a'"));
     assertThat(new ObjectMapper().readTree(plan).toString())
         .contains("scan partitions: [3/3]", "s.x:Int64", "s.y:String");

@@ -54,7 +54,7 @@ class ExplainIT {
     return lines;
   }
 
-  /** Capability 108. */
+  /** Covers capability 108: EXPLAIN of the documented example. */
   @Test
   void shouldExplainTheDocumentedExample() throws Exception {
     assertThat(lines("EXPLAIN SELECT number + 1 FROM numbers_mt(10) WHERE number > 8 LIMIT 2"))
@@ -67,7 +67,7 @@ class ExplainIT {
   }
 
   @Test
-  void shouldAnswerTheDocumentedExamples() {
+  void shouldRunTheDocumentedExamples() {
     String tail = " WHERE number > 8 LIMIT 2";
     assertThat(TestingNode.json(node.run("SELECT number + 1 FROM numbers_mt(10)" + tail)))
         .isEqualTo("[[10]]");
@@ -75,7 +75,7 @@ class ExplainIT {
         .matches("\\[\\[\\d{2,5}],\\[\\d{2,5}]]");
   }
 
-  /** Capability 113: verbatim, after {@code SET max_threads=16}. */
+  /** Covers capability 113: the documented output verbatim, after {@code SET max_threads=16}. */
   @Test
   void shouldShowThePipelineOfTheDocumentedExample() throws Exception {
     String sql =
@@ -83,7 +83,7 @@ class ExplainIT {
     assertThat(lines(sql)).containsExactlyElementsOf(documentedPipeline(2));
     node.run("SET max_threads=16");
     assertThat(lines(sql)).containsExactlyElementsOf(documentedPipeline(16));
-    // It is the caller's own setting.
+    // The setting applies only to the caller who set it.
     Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
     assertThat(
             TestingNode.json(
@@ -101,7 +101,7 @@ class ExplainIT {
         "          SourceTransform × " + threads + " processors");
   }
 
-  /** Capability 127: of the second file not even the footer is read. */
+  /** Covers capability 127: the second file is pruned without even reading its footer. */
   @Test
   void shouldReadTheFirstFileOfTheDocumentedExampleOnly() throws Exception {
     node.warehouse().table("f", optional(1, "x", Types.IntegerType.get()));
@@ -117,7 +117,9 @@ class ExplainIT {
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.CORRUPT_DATA_FILE));
   }
 
-  /** Capability 127 with its edges: file one holds [3, 5), file two [4, 6). */
+  /**
+   * Covers the boundary cases of capability 127. The first file holds [3, 5) and the second [4, 6).
+   */
   @ParameterizedTest
   @CsvSource({
     "x < 4,1",
@@ -148,7 +150,7 @@ class ExplainIT {
   }
 
   @Test
-  void shouldPruneOnlyWhatNoUseOfATableNeeds() {
+  void shouldPruneOnlyFilesThatNoReferenceNeeds() {
     assertFiles("SELECT * FROM pruned a, pruned b WHERE a.x < 4", 2);
     assertFiles("SELECT * FROM pruned a, pruned b WHERE a.x < 4 AND b.x < 4", 1);
     assertFiles("SELECT * FROM other LEFT JOIN pruned ON k = x WHERE x < 4", 3);
@@ -166,7 +168,7 @@ class ExplainIT {
     assertThat(node.run(sql).status().stats().filesRead()).as(sql).isEqualTo(files);
   }
 
-  /** Capability 144. */
+  /** Covers capability 144: EXPLAIN lists each table with its snapshot. */
   @Test
   void shouldListTablesWithTheirSnapshots() throws Exception {
     long snapshot =

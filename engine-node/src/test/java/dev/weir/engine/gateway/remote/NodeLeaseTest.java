@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NodeLeaseTest {
-  /** Renewals, but the first, are longer apart than any test takes. */
+  /** The renewal interval is longer than any test, so only the initial registration happens. */
   private static final ComputeConfig CONFIG =
       new ComputeConfig(
           "node-1",
@@ -71,7 +71,7 @@ class NodeLeaseTest {
   }
 
   @Test
-  void shouldNotWaitForTheNextRenewalWhenMetaHasNeverAnswered() throws Exception {
+  void shouldRetryQuicklyUntilFirstRenewalSucceeds() throws Exception {
     refusals.set(2);
 
     try (NodeLease unused = start()) {
@@ -85,7 +85,7 @@ class NodeLeaseTest {
   }
 
   @Test
-  void shouldEndTheLeaseWhenItIsClosed() throws Exception {
+  void shouldReleaseLeaseOnClose() throws Exception {
     try (NodeLease lease = start()) {
       assertThat(heard.poll(1, TimeUnit.MINUTES)).isNotNull();
       lease.drain();

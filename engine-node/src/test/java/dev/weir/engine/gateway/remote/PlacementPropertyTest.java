@@ -30,12 +30,12 @@ class PlacementPropertyTest {
   }
 
   @Example
-  void shouldFindNoneWhereThereIsNone() {
+  void shouldReturnEmptyWithoutNodes() {
     assertThat(Placement.choose("key", Map.of())).isEmpty();
   }
 
   @Property
-  void shouldChooseByTheNamesAloneWhateverTheirOrder(
+  void shouldChooseIndependentlyOfNodeOrder(
       @ForAll @StringLength(max = 40) String key,
       @ForAll @Size(min = 1, max = 8) Set<String> nodes) {
     Map<String, Integer> one = idle(nodes);
@@ -47,7 +47,7 @@ class PlacementPropertyTest {
   }
 
   @Property
-  void shouldMoveOnlyWhatTheGoneNodeHad(
+  void shouldMoveOnlyKeysOfRemovedNode(
       @ForAll @StringLength(max = 40) String key,
       @ForAll @Size(min = 2, max = 8) Set<String> nodes,
       @ForAll @IntRange(max = 7) int gone) {
@@ -64,8 +64,7 @@ class PlacementPropertyTest {
   }
 
   @Property(tries = 50)
-  void shouldMoveNoMoreThanItsShareToANodeThatComes(
-      @ForAll @IntRange(min = 1, max = 10) int nodes) {
+  void shouldMoveAtMostFairShareToNewNode(@ForAll @IntRange(min = 1, max = 10) int nodes) {
     int keys = 2_000;
     int moved = 0;
     for (String key : names("table-", keys)) {
@@ -81,7 +80,7 @@ class PlacementPropertyTest {
   }
 
   @Property
-  void shouldNameAsNeighbourWhoHadTheTablesBeforeAnotherCame(
+  void shouldChoosePreviousOwnerAsPeerAfterNodeJoins(
       @ForAll @StringLength(max = 40) String key, @ForAll @IntRange(min = 1, max = 8) int nodes) {
     String before = Placement.choose(key, idle(names("node-", nodes))).orElseThrow();
     List<String> all = names("node-", nodes + 1);
@@ -104,7 +103,7 @@ class PlacementPropertyTest {
   }
 
   @Example
-  void shouldNameNodesByTheirSeats() {
+  void shouldNameNodesBySlot() {
     ComputeNode before = node("a", 1, 5);
     ComputeNode now = node("a", 3, 6);
     ComputeNode other = node("b", 2, 1);
@@ -116,10 +115,10 @@ class PlacementPropertyTest {
   }
 
   @Property
-  void shouldGiveNoNodeMuchMoreThanTheOthers(
+  void shouldBoundLoadPerNode(
       @ForAll @IntRange(min = 1, max = 10) int nodes,
       @ForAll @Size(min = 1, max = 100) List<@IntRange(max = 3) Integer> keys) {
-    // Even when all ask for the same few tables.
+    // The bound holds even when all queries read the same few tables.
     Map<String, Integer> running = idle(names("node-", nodes));
     int total = 0;
     for (int key : keys) {
@@ -132,7 +131,7 @@ class PlacementPropertyTest {
   }
 
   @Property
-  void shouldAlwaysFindRoomHoweverUnevenTheLoadIs(
+  void shouldAlwaysChooseNodeUnderUnevenLoad(
       @ForAll @Size(min = 1, max = 8) List<@IntRange(max = 50) Integer> loads) {
     Map<String, Integer> running = new LinkedHashMap<>();
     for (int i = 0; i < loads.size(); i++) {

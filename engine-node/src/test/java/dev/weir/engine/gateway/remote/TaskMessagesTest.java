@@ -42,7 +42,7 @@ class TaskMessagesTest {
   }
 
   @Test
-  void shouldBringEverythingThatAnAnswerDependsOn() {
+  void shouldRoundTripAllInputsOfResult() {
     List<@Nullable Object> parameters =
         Arrays.asList(
             null,
@@ -87,7 +87,7 @@ class TaskMessagesTest {
   }
 
   @Test
-  void shouldBringBytesAndWhatIsLeftOut() {
+  void shouldRoundTripBinaryParametersAndAbsentFields() {
     QueryRequest plain = QueryRequest.of(ADA, "SELECT ?", Origin.of(Origin.Kind.CONSOLE));
     QueryRequest bytes =
         new QueryRequest(
@@ -112,7 +112,7 @@ class TaskMessagesTest {
 
   @ParameterizedTest
   @EnumSource(ErrorCode.class)
-  void shouldBringFailuresWhole(ErrorCode code) {
+  void shouldRoundTripFailures(ErrorCode code) {
     WeirException failure =
         new WeirException(
             code, "there is no column „ä“", "Did you mean b?", new SourcePosition(2, 7, 3), null);

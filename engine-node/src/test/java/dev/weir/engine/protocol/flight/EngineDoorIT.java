@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The door over the real gateway and tables of the catalog. */
+/** Tests the Flight SQL server with the real gateway and catalog tables. */
 @Timeout(120)
 class EngineDoorIT {
   private static final long METADATA_BYTES = 1 << 20;
@@ -117,12 +117,12 @@ class EngineDoorIT {
       }
 
       // Then
-      assertThatThrownBy(query::get).hasMessageContaining("UNAVAILABLE: the node is stopping");
+      assertThatThrownBy(query::get).hasMessageContaining("UNAVAILABLE: the node is shutting down");
     }
   }
 
   @Test
-  void shouldAnswerShowAndDescribe() throws Exception {
+  void shouldRunShowAndDescribe() throws Exception {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       // When / Then
@@ -132,7 +132,7 @@ class EngineDoorIT {
   }
 
   @Test
-  void shouldStreamMoreThanAResultMayKeep() throws Exception {
+  void shouldStreamResultLargerThanSpoolLimit() throws Exception {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("SELECT range AS i FROM range(2000000)")) {
@@ -148,7 +148,7 @@ class EngineDoorIT {
   }
 
   @Test
-  void shouldSayWhichTableIsUnknown() throws Exception {
+  void shouldReportUnknownTable() throws Exception {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       // When / Then
@@ -159,7 +159,7 @@ class EngineDoorIT {
   }
 
   @Test
-  void shouldRefuseAStatementOfTenMegabytesAndTenThousandColumns() throws Exception {
+  void shouldRejectOversizedStatementAndTooManyColumns() throws Exception {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       assertThatThrownBy(
@@ -168,7 +168,7 @@ class EngineDoorIT {
       assertThatThrownBy(() -> statement.executeQuery("SELECT " + "1,".repeat(9_999) + "1"))
           .hasStackTraceContaining("TOO_MANY_COLUMNS");
 
-      // When / Then the connection lives
+      // Then the connection is still usable
       assertThat(column(statement.executeQuery("SELECT 1 AS one"), "one")).containsExactly("1");
     }
   }
@@ -277,7 +277,7 @@ class EngineDoorIT {
         delete.executeBatch();
       }
 
-      // Then the later of two changes of a row counts
+      // Then the later of two changes to a row wins
       assertThat(snapshots("many")).isEqualTo(3);
       assertThat(
               column(
@@ -289,7 +289,7 @@ class EngineDoorIT {
   }
 
   @Test
-  void shouldWriteNothingOfABatchWithABadRow() throws Exception {
+  void shouldRejectWholeBatchWithInvalidRow() throws Exception {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       // Given
@@ -312,7 +312,7 @@ class EngineDoorIT {
   }
 
   @Test
-  void shouldFindTheTypeOfAParameterInAnExpression() throws Exception {
+  void shouldInferParameterTypeInExpression() throws Exception {
     try (Connection connection = connect();
         PreparedStatement sum = connection.prepareStatement("SELECT ? + 1 AS a");
         PreparedStatement among =

@@ -61,7 +61,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldPromiseTheSchemaThatItStreams() throws Exception {
+  void shouldAdvertiseTheStreamedSchema() throws Exception {
     // When
     FlightInfo info = client.execute("SELECT 1 AS a, 'x' AS b, [1.5] AS c, {'d': now()} AS e", ADA);
 
@@ -74,7 +74,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldRunAQueryWhenItIsDescribedAndOnce() throws Exception {
+  void shouldStartQueryOnGetFlightInfoAndRunItOnce() throws Exception {
     // When
     FlightInfo info = client.execute("SELECT i FROM range(100000) r(i)", ADA);
 
@@ -85,7 +85,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldTellTheClientWhenAQueryFailsBeforeItsFetch() throws Exception {
+  void shouldReportFailureThatPrecedesFetch() throws Exception {
     // Given
     FlightInfo info = client.execute("SELECT error('broken')", ADA);
     await(() -> door.gateway().runs() == 1 && door.gateway().running() == 0);
@@ -98,7 +98,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldEndTheQueryThatNobodyFetchesAndRunTheNextWhenItIsFetched() throws Exception {
+  void shouldCancelUnfetchedQueryAndDeferTheNextUntilFetch() throws Exception {
     // Given
     FlightInfo forgotten = client.execute(ENDLESS, ADA);
     await(() -> door.gateway().running() == 1);
@@ -118,7 +118,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldNotHandTheRunOfAPrincipalToAnother() throws Exception {
+  void shouldNotShareRunBetweenPrincipals() throws Exception {
     // Given
     FlightInfo info = client.execute("SELECT 1", ADA);
     await(() -> door.gateway().runs() == 1);
@@ -131,8 +131,8 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldRunWhatATicketSaysThatAClientHasChanged() throws Exception {
-    // Given a ticket with the id of a run and another statement
+  void shouldRunStatementOfModifiedTicket() throws Exception {
+    // Given a ticket with the ID of an existing run but a different statement
     FlightInfo info = client.execute("SELECT 1", ADA);
     StatementTicket real = StatementTicket.unpack(ticket(info));
     StatementTicket changed =
@@ -154,8 +154,8 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldSendARowThatIsLargerThanAMessageAndManyThatAreNot() throws Exception {
-    // Given rows of 1 MB, 64 of them in one batch of the engine
+  void shouldSplitLargeBatchesIntoMessages() throws Exception {
+    // Given 64 rows of 1 MB in a single DuckDB batch
     FlightInfo info = client.execute("SELECT repeat('x', 1000000) AS t FROM range(64)", ADA);
 
     // When
@@ -168,14 +168,14 @@ class FlightSqlDoorIT {
       }
     }
 
-    // Then they come in several messages
+    // Then the rows arrive in several messages
     assertThat(rows).isEqualTo(64);
     assertThat(messages).isGreaterThan(4);
   }
 
   @Test
-  void shouldRefuseEveryCallWithoutAToken() throws Exception {
-    // Given a ticket of somebody who has one
+  void shouldRejectEveryCallWithoutToken() throws Exception {
+    // Given a ticket issued to an authenticated user
     FlightInfo info = client.execute("SELECT 1", ADA);
 
     // When / Then
@@ -200,11 +200,13 @@ class FlightSqlDoorIT {
           .satisfies(
               failure -> assertThat(status(failure)).isEqualTo(FlightStatusCode.UNAUTHENTICATED));
     }
-    assertThat(door.gateway().runs()).as("that of the ticket").isEqualTo(1);
+    assertThat(door.gateway().runs())
+        .as("runs, counting only the authenticated statement")
+        .isEqualTo(1);
   }
 
   @Test
-  void shouldCarryTheWholeErrorInItsMetadata() {
+  void shouldIncludeErrorBodyInMetadata() {
     // When / Then
     assertThatThrownBy(() -> client.execute("SELEC 1", ADA))
         .isInstanceOfSatisfying(
@@ -217,13 +219,13 @@ class FlightSqlDoorIT {
                       new String(
                           failure.status().metadata().getByte("weir-error-bin"),
                           StandardCharsets.UTF_8))
-                  .contains("\"line\":1", "\"column\":8", "\"length\":3", "Mend it.");
+                  .contains("\"line\":1", "\"column\":8", "\"length\":3", "Fix the statement.");
             });
   }
 
   @Test
   void shouldCancelByTheFlightInfoOfItsOwnerOnly() throws Exception {
-    // Given a result that is being sent to an ordinary principal
+    // Given a result that is being streamed to a non-administrator
     FlightInfo info = client.execute(ENDLESS, BOB);
     try (FlightStream rows = client.getStream(ticket(info), BOB)) {
       rows.next();
@@ -248,8 +250,8 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldNotLetOthersCancel() throws Exception {
-    // Given a result that is being sent to an administrator
+  void shouldNotLetOtherUsersCancel() throws Exception {
+    // Given a result that is being streamed to an administrator
     FlightInfo info = client.execute(ENDLESS, ADA);
     try (FlightStream rows = client.getStream(ticket(info), ADA)) {
       rows.next();
@@ -262,7 +264,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldStopTheQueryOfAClientThatIsGone() throws Exception {
+  void shouldCancelQueryWhenClientDisconnects() throws Exception {
     // Given
     FlightSqlClient leaving = connect(door);
     FlightInfo info = leaving.execute(ENDLESS, ADA);
@@ -280,14 +282,14 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldHoldTheQueryBackWhileTheClientDoesNotRead() throws Exception {
-    // Given an endless result that nobody reads
+  void shouldApplyBackpressureWhileClientDoesNotRead() throws Exception {
+    // Given an endless result that the client does not read
     FlightInfo info = client.execute(ENDLESS, ADA);
     try (FlightStream rows = client.getStream(ticket(info), ADA)) {
       rows.next();
       await(() -> isFlat(door));
 
-      // When / Then: memory stands still, far below what the engine could have made
+      // When / Then memory use stays flat, far below the amount that DuckDB could have produced
       assertThat(door.allocator().getAllocatedMemory()).isLessThan(200L << 20);
     }
     await(() -> door.gateway().running() == 0);
@@ -295,7 +297,7 @@ class FlightSqlDoorIT {
 
   @Test
   void shouldCancelTheQueryOfAClientThatStalls() throws Exception {
-    // Given little patience
+    // Given a short stall timeout
     FlightConfig config = new FlightConfig("127.0.0.1", 0, 10, 10, 60_000, 200, 1 << 20);
     try (TestingDoor impatient = new TestingDoor(config);
         FlightSqlClient slow = connect(impatient)) {
@@ -313,7 +315,7 @@ class FlightSqlDoorIT {
 
   @Test
   void shouldLimitStreamsAndPreparedStatements() throws Exception {
-    // Given room for one of each
+    // Given a limit of one stream and one prepared statement
     FlightConfig config = new FlightConfig("127.0.0.1", 0, 1, 1, 60_000, 60_000, 1 << 20);
     try (TestingDoor small = new TestingDoor(config);
         FlightSqlClient few = connect(small)) {
@@ -336,7 +338,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldNotFindThePreparedStatementsOfOthers() throws Exception {
+  void shouldHidePreparedStatementsOfOtherUsers() throws Exception {
     // Given
     try (FlightSqlClient.PreparedStatement statement = client.prepare("SELECT 1", ADA)) {
       // When / Then
@@ -375,7 +377,7 @@ class FlightSqlDoorIT {
 
   @Test
   void shouldKeepTheDefaultSchemaInTheSession() throws Exception {
-    // Given a client that keeps cookies
+    // Given a client that stores cookies
     ClientCookieMiddleware.Factory cookies = new ClientCookieMiddleware.Factory();
     try (FlightSqlClient session =
         new FlightSqlClient(
@@ -408,7 +410,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldTellItsTypesAndItself() throws Exception {
+  void shouldReportTypeInfoAndServerInfo() throws Exception {
     // When / Then
     assertThat(count(client.getStream(ticket(client.getXdbcTypeInfo(ADA)), ADA))).isEqualTo(21);
     assertThat(count(client.getStream(ticket(client.getXdbcTypeInfo(12, ADA)), ADA))).isEqualTo(3);
@@ -421,7 +423,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldRefuseATicketThatIsNotItsOwn() {
+  void shouldRejectMalformedTicket() {
     // When / Then
     assertThatThrownBy(
             () ->
@@ -431,7 +433,7 @@ class FlightSqlDoorIT {
   }
 
   @Test
-  void shouldSayThatThePortIsTaken() {
+  void shouldReportPortInUse() {
     // When / Then
     assertThatThrownBy(() -> new TestingDoor(FlightConfig.defaults(door.port())))
         .isInstanceOfSatisfying(
@@ -471,7 +473,7 @@ class FlightSqlDoorIT {
     return ((FlightRuntimeException) failure).status().code();
   }
 
-  /** Whether memory is the same at many looks in a row. */
+  /** Returns whether allocated memory is unchanged over many consecutive samples. */
   private static boolean isFlat(TestingDoor door) {
     List<Long> seen = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
@@ -484,7 +486,7 @@ class FlightSqlDoorIT {
   private static void await(BooleanSupplier condition) {
     Instant end = Instant.now().plus(Duration.ofSeconds(20));
     while (!condition.getAsBoolean()) {
-      assertThat(Instant.now()).as("the condition comes true in time").isBefore(end);
+      assertThat(Instant.now()).as("deadline for the awaited condition").isBefore(end);
       Thread.onSpinWait();
     }
   }

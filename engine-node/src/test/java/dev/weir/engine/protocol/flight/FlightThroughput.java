@@ -21,8 +21,8 @@ import org.apache.arrow.memory.RootAllocator;
 import org.apache.arrow.vector.FieldVector;
 
 /**
- * Measures how fast a large result comes through the door, and how much memory it takes on the way.
- * Run by hand: {@code main}.
+ * Measures the throughput and memory use of streaming a large result over Flight SQL. Run manually
+ * through {@code main}.
  */
 final class FlightThroughput {
   private static final String SQL =
@@ -56,7 +56,10 @@ final class FlightThroughput {
     }
   }
 
-  /** Of the whole process: tells the cost apart from a machine that is busy with other things. */
+  /**
+   * Returns the process's CPU time, which unlike elapsed time is unaffected by other load on the
+   * machine.
+   */
   private static long cpuNanos() {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }

@@ -45,7 +45,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldAnswerAQuery() throws Exception {
+  void shouldRunQuery() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement();
         ResultSet rows =
@@ -65,7 +65,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldReadTypesAsJdbcKnowsThem() throws Exception {
+  void shouldMapTypesToJdbcTypes() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement();
         ResultSet rows =
@@ -168,7 +168,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldCountWhatUpdatesChange() throws Exception {
+  void shouldReturnUpdateCounts() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement()) {
       // When / Then
@@ -230,7 +230,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldAnswerEveryQuestionAboutTheDatabase() throws Exception {
+  void shouldSupportEveryDatabaseMetaDataMethod() throws Exception {
     try (Connection connection = door.connect()) {
       // Given
       DatabaseMetaData about = connection.getMetaData();
@@ -245,7 +245,7 @@ class JdbcDoorIT {
           }
         } catch (InvocationTargetException failure) {
           String message = String.valueOf(failure.getCause());
-          // What the driver leaves open without asking anybody.
+          // Ignore methods that the driver itself does not implement.
           if (!message.contains("todo: implement this method")) {
             failures.add(question.getName() + ": " + message);
           }
@@ -277,7 +277,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAStatement() throws Exception {
+  void shouldReportStatementErrors() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement()) {
       // When / Then
@@ -285,7 +285,7 @@ class JdbcDoorIT {
           .isInstanceOf(SQLException.class)
           .hasStackTraceContaining("SYNTAX_ERROR")
           .hasStackTraceContaining("line 1, column 8")
-          .hasStackTraceContaining("Mend it.");
+          .hasStackTraceContaining("Fix the statement.");
       try (ResultSet after = statement.executeQuery("SELECT 1")) {
         assertThat(after.next()).isTrue();
       }
@@ -293,10 +293,10 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldSayWhatGoesWrongWhileAResultIsRead() throws Exception {
+  void shouldReportErrorWhileReadingResult() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement()) {
-      // Given a failure behind many rows
+      // Given a query that fails after many rows
       String sql =
           "SELECT CASE WHEN i = 900000 THEN error('row 900000') ELSE i::VARCHAR END"
               + " FROM range(1000000) r(i)";
@@ -315,7 +315,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldRefuseAWrongOrMissingToken() {
+  void shouldRejectInvalidOrMissingToken() {
     // When / Then
     assertThatThrownBy(() -> query("token=wrong", "SELECT 1"))
         .hasStackTraceContaining("UNAUTHENTICATED");
@@ -328,13 +328,13 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldTakeTheTokenAsPassword() throws Exception {
+  void shouldAcceptTokenAsPassword() throws Exception {
     // When / Then
     assertThat(query("user=token&password=" + TestingDoor.BOB, "SELECT 42")).isEqualTo(42);
   }
 
   @Test
-  void shouldLookNamesUpInTheSchemaOfTheUrl() throws Exception {
+  void shouldResolveNamesInSchemaFromUrl() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement()) {
       // Given
@@ -348,7 +348,7 @@ class JdbcDoorIT {
   }
 
   @Test
-  void shouldGiveStatementsTheTimeOfTheUrl() throws Exception {
+  void shouldApplyStatementTimeoutFromUrl() throws Exception {
     String url = "token=" + TestingDoor.ADA + "&statement_timeout=";
     assertThat(query(url + "1m30s", "SELECT 7")).isEqualTo(7);
     assertThat(door.gateway().timeoutMillis()).isEqualTo(90_000);
@@ -360,7 +360,7 @@ class JdbcDoorIT {
   void shouldStopTheQueryWhenTheResultIsClosed() throws Exception {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement()) {
-      // Given an endless result of which the client takes a little
+      // Given an endless result of which the client reads a few rows
       ResultSet rows = statement.executeQuery("SELECT i FROM range(100000000000) r(i)");
       rows.next();
       assertThat(door.gateway().running()).isEqualTo(1);
@@ -378,7 +378,7 @@ class JdbcDoorIT {
     try (Connection connection = door.connect();
         Statement statement = connection.createStatement();
         ExecutorService threads = Executors.newSingleThreadExecutor()) {
-      // Given a statement that makes no rows for a long time
+      // Given a statement that produces no rows for a long time
       Future<?> run =
           threads.submit(
               () -> {
@@ -399,7 +399,10 @@ class JdbcDoorIT {
     }
   }
 
-  /** The driver forgets a cancel that comes earlier. */
+  /**
+   * Returns whether the driver is waiting for rows. The driver loses a cancellation that arrives
+   * earlier.
+   */
   private static boolean driverWaitsForRows() {
     return Thread.getAllStackTraces().values().stream()
         .flatMap(Stream::of)
@@ -463,7 +466,7 @@ class JdbcDoorIT {
   private static void await(BooleanSupplier condition) {
     Instant end = Instant.now().plus(Duration.ofSeconds(20));
     while (!condition.getAsBoolean()) {
-      assertThat(Instant.now()).as("the condition comes true in time").isBefore(end);
+      assertThat(Instant.now()).as("deadline for the awaited condition").isBefore(end);
       Thread.onSpinWait();
     }
   }

@@ -4,7 +4,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;
 
-/** Two namespaces, a table with a key of two columns, and a view. */
+/** A fixed catalog with two namespaces, a table with a two-column key, and a view. */
 final class TestingCatalog implements RelationCatalog {
   private static final List<ResultColumn> COLUMNS =
       List.of(

@@ -15,7 +15,7 @@ import java.util.List;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
 
-/** A Flight SQL door on a free port, with one token for each of two principals. */
+/** A Flight SQL server on a free port, with tokens for two principals. */
 final class TestingDoor implements AutoCloseable {
   static final String ADA = "token-of-ada";
   static final String BOB = "token-of-bob";
@@ -78,7 +78,7 @@ final class TestingDoor implements AutoCloseable {
     door.close();
     gateway.close();
     Files.delete(folder);
-    // Fails when a buffer has not been given back.
+    // Fails if a buffer has leaked.
     allocator.close();
   }
 }

@@ -41,8 +41,8 @@ import org.duckdb.DuckDBResultSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL engine behind the gateway's interface, without tables of the catalog, policies, queue or
- * cache: enough for the doors to be tested on their own.
+ * A gateway backed by plain DuckDB, without catalog tables, policies, admission or caching, for
+ * testing the Flight SQL server in isolation.
  */
 final class TestingGateway implements EngineGateway, AutoCloseable {
   private static final int BATCH_ROWS = 65_536;
@@ -63,17 +63,17 @@ final class TestingGateway implements EngineGateway, AutoCloseable {
     }
   }
 
-  /** Statements that run now. */
+  /** Returns the number of running statements. */
   int running() {
     return running.get();
   }
 
-  /** Statements that were run. */
+  /** Returns the number of statements run so far. */
   int runs() {
     return runs.get();
   }
 
-  /** What the last statement was given to run. */
+  /** Returns the timeout of the last statement. */
   long timeoutMillis() {
     return timeoutMillis;
   }
@@ -168,7 +168,7 @@ final class TestingGateway implements EngineGateway, AutoCloseable {
 
   private void update(PreparedStatement statement, BatchSink sink)
       throws SQLException, IOException {
-    // The engine says -1 for DDL, which to a JDBC client means that there is a result set.
+    // DuckDB returns -1 for DDL, which a JDBC client would take to mean that there is a result set.
     long changed = Math.max(0, statement.executeUpdate());
     Schema schema = SqlTypes.schemaOf(List.of(new ResultColumn("count", "BIGINT", false)));
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {
@@ -208,7 +208,11 @@ final class TestingGateway implements EngineGateway, AutoCloseable {
       return new WeirException(ErrorCode.CANCELLED, "The query was cancelled.");
     }
     return new WeirException(
-        ErrorCode.SYNTAX_ERROR, message, "Mend it.", new SourcePosition(1, 8, 3), failure);
+        ErrorCode.SYNTAX_ERROR,
+        message,
+        "Fix the statement.",
+        new SourcePosition(1, 8, 3),
+        failure);
   }
 
   private static QueryStatus status(QueryState state) {
@@ -257,7 +261,7 @@ final class TestingGateway implements EngineGateway, AutoCloseable {
 
     @Override
     public void cancel() {
-      // An interrupt before the statement has begun is lost, so it is repeated.
+      // An interrupt before the statement has started is lost, so repeat it.
       Thread.startVirtualThread(
           () -> {
             while (!ended.get()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SqlScriptTest {
 
   @Test
-  void shouldSplitAtSemicolonsAndLeaveOutCommentsBetween() {
+  void shouldSplitAtSemicolonsAndOmitCommentsBetweenStatements() {
     String script =
         """
         -- first; of all
@@ -33,7 +33,10 @@ class SqlScriptTest {
             new Statement("SELECT 2", script.indexOf("SELECT 2")));
   }
 
-  /** The console's tests read the same file, so that it splits scripts as the CLI does. */
+  /**
+   * The console's tests read the same file, so that the console and the CLI split scripts
+   * identically.
+   */
   static String[] singleStatements() throws IOException {
     Path file = Path.of("../web/ui/src/features/console/singleStatements.json");
     return new ObjectMapper().readValue(file.toFile(), String[].class);
@@ -41,19 +44,19 @@ class SqlScriptTest {
 
   @ParameterizedTest
   @MethodSource("singleStatements")
-  void shouldKeepSemicolonsThatAreText(String statement) {
+  void shouldNotSplitAtQuotedOrCommentedSemicolons(String statement) {
     assertThat(SqlScript.split(statement + ";" + statement))
         .extracting(Statement::sql)
         .containsExactly(statement, statement);
   }
 
   @Test
-  void shouldFindNothingInComments() {
+  void shouldReturnNoStatementsForCommentsOnly() {
     assertThat(SqlScript.split("-- nothing\n ; /* here */")).isEmpty();
   }
 
   @Test
-  void shouldSayWhereATextIsNotClosed() {
+  void shouldReportPositionOfUnterminatedString() {
     assertThatThrownBy(() -> SqlScript.split("SELECT 1;\nSELECT 'a;\n"))
         .isInstanceOfSatisfying(
             WeirException.class,
