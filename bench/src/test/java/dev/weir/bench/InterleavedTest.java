@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class InterleavedTest {
   @Test
-  void shouldTakeTurnsAndChangeTheOrder() throws Exception {
+  void shouldAlternateContendersAndReverseTheOrder() throws Exception {
     List<String> seen = new ArrayList<>();
 
     List<Samples> samples =

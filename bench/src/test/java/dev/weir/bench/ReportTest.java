@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ReportTest {
   @Test
-  void shouldPrintATableOfEqualWidths() {
+  void shouldPrintAnAlignedTable() {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     Report report = new Report(new PrintStream(printed, true, StandardCharsets.UTF_8));
 

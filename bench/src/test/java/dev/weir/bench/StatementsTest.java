@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class StatementsTest {
   @Test
-  void shouldRunOnEmptyTablesAsWrittenAndAsFreshTexts() throws Exception {
+  void shouldRunOriginalAndUncachedVariantsOnEmptyTables() throws Exception {
     Map<String, String> all = new LinkedHashMap<>(Statements.tpch("0.01"));
     assertThat(all).hasSize(22);
     all.putAll(Statements.bi());

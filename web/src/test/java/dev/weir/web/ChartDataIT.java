@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rows of charts, and what their filters may be set to, over a real database on disk. */
+/** Tests chart data and filter options against a real on-disk database. */
 class ChartDataIT {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -47,7 +47,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldAnswerAChartUnderItsFilters() throws IOException {
+  void shouldApplyFiltersToAChart() throws IOException {
     // When
     JsonNode all = rows("total", null);
     JsonNode late = rows("total", Map.of("delay", new FilterValue(null, 90, null)));
@@ -68,7 +68,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldKeepAChartAsItIsUnderFiltersThatItIgnores() throws IOException {
+  void shouldNotApplyFiltersThatAChartIgnores() throws IOException {
     // When
     JsonNode rows = rows("origins", Map.of("origin", values("ORD")));
 
@@ -82,7 +82,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldCountAllRowsOfATruncatedChartUnderItsFilters() throws IOException {
+  void shouldCountAllRowsOfATruncatedChartWithFiltersApplied() throws IOException {
     // Given a statement with a terminator
     String dashboard =
         TestingDashboards.onTime("On time").replace("ORDER BY day", "ORDER BY day; ");
@@ -105,7 +105,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldAnswerAChartThatIsNotStoredYet() throws IOException {
+  void shouldPreviewAnUnsavedChart() throws IOException {
     // Given
     String changed =
         TestingDashboards.onTime("On time")
@@ -125,7 +125,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldSayWhetherTheCacheAnswered() {
+  void shouldReportCacheHits() {
     // When
     boolean first = chart("total", null).cacheHit();
     boolean second = chart("total", null).cacheHit();
@@ -141,7 +141,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldRefuseWrongFilterValues() {
+  void shouldRejectInvalidFilterValues() {
     // Then
     for (Map<String, FilterValue> wrong :
         List.of(
@@ -169,7 +169,7 @@ class ChartDataIT {
   }
 
   @Test
-  void shouldOfferWhatAFilterMayBeSetTo() {
+  void shouldReturnFilterOptions() {
     // When
     FilterOptions all = options("origin", "", 100);
     FilterOptions some = options("origin", "o'h", 100);

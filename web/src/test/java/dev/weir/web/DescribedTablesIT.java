@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people say of tables, from the call to Iceberg's metadata and the search. */
+/**
+ * Tests table descriptions, owners and tags, from the service call to Iceberg metadata and search.
+ */
 class DescribedTablesIT {
   @TempDir Path folder;
   private final TestingWarehouse warehouse = new TestingWarehouse();
@@ -44,7 +46,7 @@ class DescribedTablesIT {
   }
 
   @Test
-  void shouldKeepWhatIsSaidOfATableInIceberg() {
+  void shouldStoreTableDescriptionsInIceberg() {
     // When
     TableAnswer described =
         describe(
@@ -54,7 +56,7 @@ class DescribedTablesIT {
             Map.of("DELAY", new ColumnDescription("In minutes.", List.of("measure"))));
     Table table = warehouse.catalog().loadTable(TableIdentifier.of("default", "flights"));
 
-    // Then other tools find it there, and what was there stays
+    // Then other tools can read the properties, and existing properties are preserved
     assertThat(table.properties())
         .containsEntry("comment", "What flew.")
         .containsEntry("owner", "ops")
@@ -69,7 +71,7 @@ class DescribedTablesIT {
     assertThat(described.columns().get(2).tags()).containsExactly("measure");
     assertThat(described.editable()).isTrue();
 
-    // And it is found by its words
+    // And search finds the table by its description
     assertThat(search("flew")).extracting(SearchHit::slug).containsExactly("default.flights");
     assertThat(search("sky high").getFirst().excerpt()).contains(new TextPart("sky", true));
     assertThat(search("ops")).extracting(SearchHit::slug).contains("default.flights");
@@ -77,12 +79,12 @@ class DescribedTablesIT {
         .extracting(SearchHit::slug)
         .containsExactly("default.flights.delay");
 
-    // When some of it is taken back
+    // When some fields are cleared
     TableAnswer less =
         describe(
             null, "", List.of(), Map.of("delay", new ColumnDescription("", List.of("measure"))));
 
-    // Then only that is gone
+    // Then only those fields are removed
     assertThat(less.doc()).isEqualTo("What flew.");
     assertThat(less.owner()).isNull();
     assertThat(less.tags()).isEmpty();
@@ -98,8 +100,8 @@ class DescribedTablesIT {
   }
 
   @Test
-  void shouldKeepWhatEverybodySaysAtOnce() throws Exception {
-    // When several people say something else of one table
+  void shouldPreserveConcurrentUpdatesToDifferentFields() throws Exception {
+    // When several users update different columns of one table
     List<String> columns = List.of("id", "origin", "delay", "day");
     List<Object> outcomes =
         WebNodeIT.race(
@@ -124,8 +126,8 @@ class DescribedTablesIT {
   }
 
   @Test
-  void shouldRefuseToSayWhatCannotBeKept() {
-    // Given a description that a Table resource has
+  void shouldRejectInvalidOrManagedDescriptions() {
+    // Given a description managed by a Table resource
     Table table = warehouse.catalog().loadTable(TableIdentifier.of("default", "flights"));
     table.updateProperties().set("weir.managed", "resource,0,1").set("comment", "Of Git.").commit();
     TableAnswer before = node.tables().read(warehouse.ada(), "default", "flights");
@@ -160,12 +162,12 @@ class DescribedTablesIT {
     assertThat(node.tables().read(warehouse.bob(), "default", "flights").editable()).isFalse();
     assertThat(node.tables().read(warehouse.ada(), "default", "flights")).isEqualTo(before);
 
-    // And what the resource does not have is free
+    // And fields that the resource does not set remain editable
     assertThat(describe("Of Git.", "ops", null, null).owner()).isEqualTo("ops");
   }
 
   @Test
-  void shouldNotDropWhatIsUsedNorWhatAResourceHas() {
+  void shouldNotDropUsedOrManagedTablesAndColumns() {
     // Given
     node.dashboards()
         .service()
@@ -174,15 +176,15 @@ class DescribedTablesIT {
         .put(
             warehouse.ada(),
             "why-late",
-            // Unfinished work, of which nobody can say what it reads.
+            // An invalid query, whose dependencies cannot be determined.
             TestingDashboards.notebook("Why late").replace("avg(delay)", "avg(delay) + more(1)"),
             OptionalLong.empty());
 
     // Then
     assertThatThrownBy(() -> drop("delay"))
         .hasMessage(
-            "Column delay is used by the dashboard 'On time',"
-                + " the notebook 'Why late' (perhaps: not all of its queries can be read).");
+            "Column delay is used by the dashboard 'On time', the notebook 'Why late' "
+                + "(possibly: some of its queries could not be analyzed).");
     assertThatThrownBy(() -> drop(null)).hasMessageContaining("default.flights is used by");
     WebNodeIT.assertCode(ErrorCode.COLUMN_NOT_FOUND, () -> drop("dealy"));
     WebNodeIT.assertCode(

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The services of web over a real database on disk. */
+/** Tests the web services against a real on-disk database. */
 class WebNodeIT {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -61,7 +61,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldStoreADashboardAndKeepItAcrossARestart() {
+  void shouldPersistADashboardAcrossARestart() {
     // Given
     DashboardAnswer stored = put("On time", OptionalLong.empty());
 
@@ -93,7 +93,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldWriteNothingWhenTheSameIsStoredAgain() {
+  void shouldSkipTheWriteWhenADashboardIsUnchanged() {
     // Given
     DashboardAnswer first = put("On time", OptionalLong.empty());
 
@@ -110,7 +110,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldGiveBackWhatWasSavedBefore() {
+  void shouldReturnEarlierVersions() {
     // Given
     put("On time", OptionalLong.empty());
     put("On time, renamed", OptionalLong.empty());
@@ -136,7 +136,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldListEveryProblemAndKeepTheOldOne() {
+  void shouldListAllProblemsAndRetainTheStoredVersion() {
     // Given
     DashboardAnswer old = put("On time", OptionalLong.empty());
 
@@ -160,7 +160,8 @@ class WebNodeIT {
                   .anyMatch(line -> line.startsWith("spec.queries[1].sql: "))
                   .anyMatch(
                       line ->
-                          line.contains("spec.charts[2].sql: chart \"drop\": not a query but DROP"))
+                          line.contains(
+                              "spec.charts[2].sql: chart \"drop\": expected a query but found DROP"))
                   .anyMatch(
                       line ->
                           line.startsWith("spec.charts[0].encoding.x: ")
@@ -182,7 +183,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldCheckAsItWouldStoreAndStoreNothing() {
+  void shouldValidateInADryRunWithoutStoring() {
     // Given
     DashboardAnswer old = put("On time", OptionalLong.empty());
     String gone = TestingDashboards.onTime("Later").replace("FROM flights", "FROM arrivals");
@@ -192,7 +193,7 @@ class WebNodeIT {
     dashboards().check(warehouse.ada(), "on-time", TestingDashboards.onTime("Other"));
     node.notebooks().check(warehouse.ada(), "why-late", notebook);
 
-    // Then what is refused is what would be, in the same words
+    // Then the dry run fails with the same errors as a real write
     for (String broken : List.of(TestingDashboards.broken(), gone, "{\"kind\": ")) {
       WeirException stored =
           catchThrowableOfType(
@@ -224,7 +225,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldStoreNothingWhenTheGatewayDoesNotAnswer() {
+  void shouldStoreNothingWhenTheGatewayIsUnavailable() {
     // Given
     warehouse.gateway().setUnavailable(true);
 
@@ -234,7 +235,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldRefuseAVersionThatIsNotTheNewest() {
+  void shouldRejectAStaleVersion() {
     // Given
     put("First", OptionalLong.empty());
     put("Second", OptionalLong.of(1));
@@ -247,7 +248,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldLetExactlyOneOfManyWritersOfAVersionWin() throws Exception {
+  void shouldAcceptExactlyOneConcurrentWriteOfAVersion() throws Exception {
     // Given
     put("Start", OptionalLong.empty());
 
@@ -264,7 +265,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldLoseNoVersionWhenManyWriteWithoutOne() throws Exception {
+  void shouldLoseNoVersionInConcurrentUnconditionalWrites() throws Exception {
     // When
     List<Object> outcomes = race(6, i -> put("Writer " + i, OptionalLong.empty()));
 
@@ -274,7 +275,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldLetOnlyOwnersAndAdministratorsChange() {
+  void shouldAllowOnlyOwnersAndAdministratorsToEdit() {
     // Given
     put("Of Ada", OptionalLong.empty());
 
@@ -295,7 +296,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldRefuseAResourceOfAnotherName() {
+  void shouldRejectAResourceWhoseNameDiffersFromTheSlug() {
     assertCode(
         ErrorCode.INVALID_RESOURCE,
         () ->
@@ -310,7 +311,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldShowWhatFailsOnTheHomePage() {
+  void shouldShowFailingDashboardsOnTheHomePage() {
     // Given a dashboard whose table loses a column after it was accepted
     put("On time", OptionalLong.empty());
     warehouse.gateway().execute("ALTER TABLE flights DROP COLUMN delay");
@@ -328,7 +329,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldRememberVisitsAndStars() {
+  void shouldRecordVisitsAndFavorites() {
     // Given
     put("On time", OptionalLong.empty());
     assertThat(node.home().read(warehouse.bob()).firstVisit()).isTrue();
@@ -360,7 +361,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldShowOnlyWhatACallerMayKnowOf() {
+  void shouldShowOnlyObjectsVisibleToTheCaller() {
     // Given
     put("On time", OptionalLong.empty());
 
@@ -459,7 +460,7 @@ class WebNodeIT {
     // When
     int objects = node.search().rebuild(warehouse.ada()).objects();
 
-    // Then a dashboard, a notebook, their author and a table
+    // Then the index holds a dashboard, a notebook, their owner and a table
     assertThat(objects).isEqualTo(4);
     assertThat(search("late")).hasSize(2);
     assertCode(ErrorCode.PERMISSION_DENIED, () -> node.search().rebuild(warehouse.bob()));
@@ -472,7 +473,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldAcceptANotebookWhoseQueryDoesNotRunAndSaySo() {
+  void shouldAcceptANotebookWithAnInvalidQueryAndReportTheError() {
     // When
     var good =
         node.notebooks()
@@ -515,7 +516,7 @@ class WebNodeIT {
     // Then a session outlives the process
     assertThat(node.sessions().find(opened.secret()).principal()).isEqualTo("bob");
 
-    // When the token is revoked and the session's caller is no longer remembered
+    // When the token is revoked and the session is no longer cached
     warehouse.revoke(TestingWarehouse.BOB);
     node.close();
     start();
@@ -529,7 +530,7 @@ class WebNodeIT {
   }
 
   @Test
-  void shouldEndASessionAtOnce() {
+  void shouldEndASessionImmediately() {
     // Given
     OpenedSession opened = node.sessions().open(new SessionRequest(TestingWarehouse.ADA));
     assertThat(node.sessions().find(opened.secret()).admin()).isTrue();

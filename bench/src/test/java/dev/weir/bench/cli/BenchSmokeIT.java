@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Keeps the figures that need no browser alive: runs them at a tiny scale, looks at no time. */
+/** Smoke-tests the benchmarks that need no browser at a tiny scale, ignoring timings. */
 class BenchSmokeIT {
   @Test
-  void shouldMeasureOnOneProcess() throws Exception {
+  void shouldRunLoadStreamAndTpchBenchmarks() throws Exception {
     Report report = measure("load,stream,tpch");
 
     assertThat(report.lines())
@@ -27,34 +27,34 @@ class BenchSmokeIT {
 
   @Tag("long")
   @Test
-  void shouldMeasureWhatElseOneProcessDoes() throws Exception {
+  void shouldRunTpcdsPlanningAndChartBenchmarks() throws Exception {
     Report report = measure("tpcds,planning,charts");
 
     assertThat(report.lines())
         .extracting(Line::what)
-        .anyMatch(what -> what.startsWith("chart door uncached"))
-        .anyMatch(what -> what.startsWith("chart door cached"))
-        .anyMatch(what -> what.startsWith("cached answers/s"))
+        .anyMatch(what -> what.startsWith("chart endpoint, uncached"))
+        .anyMatch(what -> what.startsWith("chart endpoint, cached"))
+        .anyMatch(what -> what.startsWith("cached responses/s"))
         .anyMatch(what -> what.startsWith("planning a query"));
     assertAnswersAreEqual(report, 1);
   }
 
   private static void assertAnswersAreEqual(Report report, int comparisons) {
     assertThat(report.lines())
-        .filteredOn(line -> line.what().contains("answers equal to"))
+        .filteredOn(line -> line.what().contains("results equal to"))
         .hasSize(comparisons)
         .extracting(Line::verdict)
         .containsOnly(Line.Verdict.MET);
   }
 
-  /** Each of these starts a process several times. */
+  /** Each of these benchmarks starts Weir several times. */
   @Tag("long")
   @Test
-  void shouldMeasureStartsAndBuckets() throws Exception {
+  void shouldRunRestartAndBucketBenchmarks() throws Exception {
     assertThat(measure("restart,bucket").lines())
         .extracting(Line::what)
         .anyMatch(what -> what.startsWith("restart to first"))
-        .anyMatch(what -> what.startsWith("bucket, one row by its key, as it comes"));
+        .anyMatch(what -> what.startsWith("bucket, primary key lookup, default settings"));
   }
 
   private static Report measure(String figures) throws Exception {

@@ -15,7 +15,7 @@ class CacheTest {
   @TempDir Path root;
 
   @Test
-  void shouldMakeAFolderOnceForEachRecipe() throws IOException {
+  void shouldGenerateADirectoryOncePerRecipe() throws IOException {
     Cache cache = new Cache(root);
     AtomicInteger made = new AtomicInteger();
     Cache.Maker maker =
@@ -29,7 +29,7 @@ class CacheTest {
   }
 
   @Test
-  void shouldKeepNothingOfWhatFailed() throws IOException {
+  void shouldCacheNothingWhenGenerationFails() throws IOException {
     Cache cache = new Cache(root);
 
     assertThatThrownBy(

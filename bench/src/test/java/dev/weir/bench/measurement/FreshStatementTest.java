@@ -6,14 +6,14 @@ import org.junit.jupiter.api.Test;
 
 class FreshStatementTest {
   @Test
-  void shouldNeverGiveTheSameTextTwice() {
+  void shouldNeverReturnTheSameTextTwice() {
     FreshStatement statement = new FreshStatement("SELECT 1");
 
     assertThat(statement.next()).endsWith(" SELECT 1").isNotEqualTo(statement.next());
   }
 
   @Test
-  void shouldJoinTheExpressionsOfTheStatement() {
+  void shouldMergeWithAnExistingWithClause() {
     assertThat(new FreshStatement("WITH a AS (SELECT 1) SELECT * FROM a").next())
         .matches(
             "WITH fresh_\\d+ AS \\(SELECT \\d+ AS number\\), a AS \\(SELECT 1\\) SELECT \\* FROM a");

@@ -1,6 +1,6 @@
 package dev.weir.bench.measurement;
 
-/** The way to {@link FreshStatement} for tests of other packages. */
+/** Exposes the package-private {@link FreshStatement} to tests in other packages. */
 public final class FreshStatements {
   private FreshStatements() {}
 

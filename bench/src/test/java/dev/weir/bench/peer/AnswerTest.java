@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class AnswerTest {
   @Test
-  void shouldForgiveOrderAndRoundingOnly() throws Exception {
+  void shouldIgnoreOnlyRowOrderAndRounding() throws Exception {
     assertThat(compare("VALUES (1, 'a'), (2, NULL)", "VALUES (2, NULL), (1, 'a')")).isEmpty();
     assertThat(compare("SELECT 0.1::DOUBLE + 0.2", "SELECT 0.3::DOUBLE")).isEmpty();
     assertThat(compare("SELECT 1.50::DECIMAL(5,2)", "SELECT 1.5::DECIMAL(4,1)")).isEmpty();
@@ -18,7 +18,7 @@ class AnswerTest {
     assertThat(compare("SELECT 0.3::DOUBLE", "SELECT 0.3001::DOUBLE")).isPresent();
     assertThat(compare("SELECT DATE '2001-01-01'", "SELECT DATE '2001-01-02'")).isPresent();
     assertThat(compare("SELECT 'null'", "SELECT NULL::VARCHAR")).isPresent();
-    assertThat(compare("VALUES (1), (1)", "VALUES (1)")).contains("2 rows against 1");
+    assertThat(compare("VALUES (1), (1)", "VALUES (1)")).contains("2 rows, expected 1");
   }
 
   private static Optional<String> compare(String first, String second) throws Exception {

@@ -31,7 +31,7 @@ class ChartConnectionTest {
   }
 
   @Test
-  void shouldReadAnswersOneAfterTheOtherOnOneConnection() throws IOException {
+  void shouldReadConsecutiveResponsesOnOneConnection() throws IOException {
     try (ChartConnection connection =
         new ChartConnection(server.getAddress().getPort(), "secret")) {
       for (String path : new String[] {"/length", "/chunked", "/length", "/chunked"}) {

@@ -13,7 +13,7 @@ class ResourceDocumentTest {
   private static final Instant LATER = Instant.parse("2026-11-22T09:41:07Z");
 
   @Test
-  void shouldKeepWhatStaysAndCountWhatChanges() {
+  void shouldPreserveIdentityAndIncrementGenerationOnChange() {
     // Given
     ObjectNode first = build(given("a"), null, 1, FIRST);
 
@@ -35,7 +35,7 @@ class ResourceDocumentTest {
   }
 
   @Test
-  void shouldNoticeAChangeOfLabelsOnly() {
+  void shouldDetectALabelOnlyChange() {
     // Given
     ObjectNode first = build(given("a"), null, 1, FIRST);
     ObjectNode labelled = given("a");
@@ -51,7 +51,7 @@ class ResourceDocumentTest {
 
   private static ObjectNode build(ObjectNode given, ObjectNode old, long version, Instant now) {
     ObjectNode status = JsonNodeFactory.instance.objectNode().put("charts", 1);
-    // Stored and read again, as it always is before it is compared.
+    // Round-trip through JSON, as in production before a comparison.
     return ResourceDocument.read(
         ResourceDocument.build(given, old, SLUG, status, version, now).toString());
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SlugTest {
   @Test
-  void shouldReadBothForms() {
+  void shouldParseSlugsWithAndWithoutNamespace() {
     assertThat(Slug.parse("on-time")).isEqualTo(new Slug("default", "on-time"));
     assertThat(Slug.parse("ops~on-time")).isEqualTo(new Slug("ops", "on-time"));
     assertThat(new Slug("default", "on-time").text()).isEqualTo("on-time");
@@ -21,7 +21,7 @@ class SlugTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "~", "A", "a/b", "a~b~c", "-a", "a-", "default~a", "a~", "../etc", "ä"})
-  void shouldKnowWhatNoObjectIsCalled(String text) {
+  void shouldRejectMalformedSlugs(String text) {
     assertThatThrownBy(() -> Slug.parse(text))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND));

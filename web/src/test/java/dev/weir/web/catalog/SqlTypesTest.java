@@ -38,7 +38,7 @@ class SqlTypesTest {
               Types.NestedField.optional(2, "c", Types.StringType.get())));
 
   @Test
-  void shouldNameEveryTypeAsTheEngineDescribesIt() throws SQLException {
+  void shouldFormatEveryTypeAsDuckDbDescribesIt() throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = connection.createStatement()) {
       for (Type type : TYPES) {
@@ -46,7 +46,7 @@ class SqlTypesTest {
         String name = SqlTypes.of(type);
         statement.execute("CREATE OR REPLACE TABLE t (c " + name + ")");
 
-        // Then the engine calls it the same
+        // Then DuckDB reports the same type name
         try (ResultSet rows = statement.executeQuery("SELECT column_type FROM (DESCRIBE t)")) {
           assertThat(rows.next()).isTrue();
           assertThat(rows.getString(1).replace("\"c\"", "c")).isEqualTo(name.replace("\"c\"", "c"));
@@ -56,7 +56,7 @@ class SqlTypesTest {
   }
 
   @Test
-  void shouldWriteBoundsForPeople() {
+  void shouldFormatBoundsForDisplay() {
     assertThat(BoundText.of(Types.DateType.get(), 11_323)).isEqualTo("2001-01-01");
     assertThat(BoundText.of(Types.TimeType.get(), 3_661_000_000L)).isEqualTo("01:01:01");
     assertThat(BoundText.of(Types.TimestampType.withoutZone(), 1_500_000L))

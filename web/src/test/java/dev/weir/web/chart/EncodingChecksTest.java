@@ -20,7 +20,7 @@ class EncodingChecksTest {
           new ResultColumn("late_share", "DOUBLE", true));
 
   @Test
-  void shouldFindNothingWrongInARightChart() {
+  void shouldAcceptAValidChart() {
     assertThat(
             check(
                 new Encoding(
@@ -29,7 +29,7 @@ class EncodingChecksTest {
   }
 
   @Test
-  void shouldNameEveryFieldThatIsNotThere() {
+  void shouldReportEveryMissingColumn() {
     // When
     List<Problem> problems =
         check(
@@ -59,7 +59,7 @@ class EncodingChecksTest {
             "p.encoding.values[1]");
     assertThat(problems.get(0).hint()).isEqualTo("did you mean \"day\"?");
     assertThat(problems.get(1).hint()).isEqualTo("did you mean \"late_share\"?");
-    assertThat(problems.get(3).hint()).isEqualTo("its rows have day, flights, late_share");
+    assertThat(problems.get(3).hint()).isEqualTo("available columns: day, flights, late_share");
   }
 
   @Test
@@ -89,14 +89,14 @@ class EncodingChecksTest {
     assertThat(EncodingChecks.check("p", chart, COLUMNS))
         .extracting(Problem::text)
         .containsExactly(
-            "p.columns[0].name: chart \"c\": there is no column \"Day\" in its rows; did you mean"
-                + " \"day\"?",
-            "p.crossFilter.field: chart \"c\": there is no column \"flight\" in its rows; did you mean"
-                + " \"flights\"?");
+            "p.columns[0].name: chart \"c\": the query result has no column \"Day\"; "
+                + "did you mean \"day\"?",
+            "p.crossFilter.field: chart \"c\": the query result has no column "
+                + "\"flight\"; did you mean \"flights\"?");
   }
 
   @Test
-  void shouldRefuseAMapOfWhatIsNoPlace() {
+  void shouldRejectAMapWithNonNumericCoordinates() {
     // When
     List<Problem> problems =
         check(
@@ -108,8 +108,10 @@ class EncodingChecksTest {
     assertThat(problems)
         .extracting(Problem::text)
         .containsExactly(
-            "p.encoding.x: chart \"c\": \"day\" is of type DATE; name a column of numbers",
-            "p.encoding.size: chart \"c\": \"day\" is of type DATE; name a column of numbers");
+            "p.encoding.x: chart \"c\": column \"day\" has unsupported type DATE; "
+                + "specify a numeric column",
+            "p.encoding.size: chart \"c\": column \"day\" has unsupported type DATE; "
+                + "specify a numeric column");
   }
 
   private static List<Problem> check(Encoding encoding) {

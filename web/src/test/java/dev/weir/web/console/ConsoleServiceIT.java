@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the console keeps, over a real database on disk. */
+/** Tests saved queries and tabs against a real on-disk database. */
 class ConsoleServiceIT {
   @TempDir Path folder;
   private final TestingWarehouse warehouse = new TestingWarehouse();
@@ -63,16 +63,16 @@ class ConsoleServiceIT {
   }
 
   @Test
-  void shouldRefuseAQueryWithoutATitleAndATabOfNoName() {
+  void shouldRejectAQueryWithoutATitleAndAnInvalidTab() {
     assertThatThrownBy(() -> console().addQuery(bob, new SavedQueryRequest(" ", "SELECT 1", true)))
-        .hasMessageContaining("needs a title");
+        .hasMessageContaining("requires a title");
     assertThatThrownBy(
             () -> console().putTab(bob, "../a", new ConsoleTabRequest("A", "SELECT 1", null)))
-        .hasMessageContaining("No tab can have the id");
+        .hasMessageContaining("Invalid tab ID");
   }
 
   @Test
-  void shouldKeepTheTabsOfEachPersonInOrderAcrossARestart() {
+  void shouldPersistEachUsersTabsInOrderAcrossARestart() {
     // Given
     console().putTab(bob, "a", new ConsoleTabRequest("A", "SELECT 1", null));
     console().putTab(eve, "a", new ConsoleTabRequest("Of Eve", "", null));

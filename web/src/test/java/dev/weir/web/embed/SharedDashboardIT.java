@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who sees and changes a dashboard of ada: bob has the role readers, eve has none. */
+/** Tests access to a dashboard owned by ada. User bob has the role readers, and eve has no role. */
 class SharedDashboardIT {
   private static final String PATH = "/api/v1/dashboards/on-time";
 
@@ -63,7 +63,7 @@ class SharedDashboardIT {
   }
 
   @Test
-  void shouldLetEditorsChangeEverythingButWhoElseMay() {
+  void shouldAllowEditorsToChangeEverythingExceptGrants() {
     // Given
     put(ada, dashboard("[\"Update\"]"));
 
@@ -74,13 +74,13 @@ class SharedDashboardIT {
     assertThat(changed.version()).isEqualTo(2);
     assertThat(changed.owner()).isEqualTo("ada");
     assertThatThrownBy(() -> put(bob, dashboard("[\"Select\"]")))
-        .hasMessageContaining("is for ada to say");
+        .hasMessageContaining("can only be changed by its owner, ada");
     assertThatThrownBy(() -> dashboards().delete(bob, "on-time"))
         .hasMessageContaining("belongs to ada");
   }
 
   @Test
-  void shouldLetAGuestSeeOneDashboardAndNothingElse() {
+  void shouldRestrictAGuestToOneDashboard() {
     // Given
     put(ada, dashboard("[\"Select\"]"));
     node.roles().put(ada, "readers", new RoleRequest(List.of("bob"), List.of()));
@@ -101,10 +101,10 @@ class SharedDashboardIT {
     assertThat(guests().authenticate(token, "POST", PATH + "/charts/total/data")).isEqualTo(guest);
     for (String other : List.of("s", "/on-time-2", "/versions", "/charts/total/preview")) {
       assertThatThrownBy(() -> guests().authenticate(token, "GET", PATH + other))
-          .hasMessageContaining("one dashboard and nothing else");
+          .hasMessageContaining("only grants access to its own dashboard");
     }
     assertThatThrownBy(() -> guests().authenticate(token, "PUT", PATH))
-        .hasMessageContaining("nothing else");
+        .hasMessageContaining("only grants access to its own dashboard");
 
     // When
     guests().removeAll(ada, "on-time");
@@ -112,11 +112,11 @@ class SharedDashboardIT {
     // Then
     assertThat(guests().listSites(token)).isEmpty();
     assertThatThrownBy(() -> guests().authenticate(token, "GET", PATH))
-        .hasMessageContaining("has ended");
+        .hasMessageContaining("has expired or was revoked");
   }
 
   @Test
-  void shouldRefuseASiteThatIsNoneAndARoleThatTheCallerLacks() {
+  void shouldRejectAnInvalidSiteAndARoleThatTheCallerLacks() {
     // Given
     put(ada, dashboard("[\"Select\"]"));
     put(bob, dashboard("[\"Select\"]").replace("\"on-time\"", "\"of-bob\""));
@@ -125,13 +125,13 @@ class SharedDashboardIT {
     for (String wrong : List.of("intranet", "https://a.example/x", "https://a; script-src *")) {
       assertThatThrownBy(
               () -> guests().add(ada, "on-time", new GuestRequest("readers", List.of(wrong), null)))
-          .hasMessageContaining("not the address of a site");
+          .hasMessageContaining("not a valid site origin");
     }
     GuestRequest admins = new GuestRequest("admins", List.of("https://a.example"), null);
     assertThatThrownBy(() -> guests().add(bob, "of-bob", admins))
         .hasMessageContaining("do not have the role");
     assertThatThrownBy(() -> guests().add(bob, "on-time", admins))
-        .hasMessageContaining("is for ada to say");
+        .hasMessageContaining("can only be managed by its owner, ada");
   }
 
   private static String dashboard(String privileges) {

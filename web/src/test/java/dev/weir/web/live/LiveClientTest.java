@@ -21,7 +21,7 @@ class LiveClientTest {
   private final LiveClient client = new LiveClient(ADA, () -> ADA, 2);
 
   @Test
-  void shouldDoOneAfterAnotherAndTakeNoMoreThanMayWait() throws Exception {
+  void shouldRunTasksSequentiallyAndBoundTheQueue() throws Exception {
     // Given
     begin();
 
@@ -38,7 +38,7 @@ class LiveClientTest {
   }
 
   @Test
-  void shouldLetTheOneThatRunsEndAndDropTheOthersWhenItCloses() throws Exception {
+  void shouldFinishTheRunningTaskAndDiscardQueuedTasksOnClose() throws Exception {
     // Given
     begin();
     client.enqueue(() -> done.add("waiting"));
@@ -47,7 +47,7 @@ class LiveClientTest {
     client.close();
     goOn.countDown();
 
-    // Then it was not interrupted
+    // Then the running task was not interrupted
     assertThat(done.take()).isEqualTo("first");
     assertThat(client.enqueue(() -> done.add("late"))).isFalse();
     assertThat(done.poll(200, TimeUnit.MILLISECONDS)).isNull();

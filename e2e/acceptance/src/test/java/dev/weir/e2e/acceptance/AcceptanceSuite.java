@@ -41,8 +41,8 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A user's first day with Weir, in order, through the CLI, REST, Flight SQL and Iceberg REST. It
- * runs unchanged against every {@link Target}. Each new feature adds a step.
+ * An ordered end-to-end scenario through the CLI, REST, Flight SQL and Iceberg REST. It runs
+ * unchanged against every {@link Target}. Each new feature adds a step.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -73,7 +73,7 @@ abstract class AcceptanceSuite {
   private String adminToken;
   private String analystToken;
 
-  /** Starts the target, with its files in the folder. */
+  /** Starts the target, with its files in {@code folder}. */
   abstract Target start(Path folder) throws IOException;
 
   @BeforeAll
@@ -120,13 +120,13 @@ abstract class AcceptanceSuite {
                   .asText())
           .isEqualTo("300");
     }
-    // Now, so that the notebook's first scheduled run overlaps with the next steps.
+    // Apply now, so that the notebook's first scheduled run overlaps with the next steps.
     target.apply(resource("content.yaml"));
   }
 
   @Test
   @Order(20)
-  void shouldGiveTheSameResultOnEveryProtocol() throws Exception {
+  void shouldReturnTheSameResultOnEveryProtocol() throws Exception {
     assertThat(admin.sql(BY_CITY)).hasToString(BY_CITY_ROWS);
     assertThat(cli("sql", "--format", "csv", BY_CITY).lines().skip(1))
         .containsExactly("Lisbon,15150", "Oslo,14950", "Zürich,15050");
@@ -277,7 +277,7 @@ abstract class AcceptanceSuite {
             "admin grant GRANT SELECT ON orders TO ROLE analysts OK",
             "ada request DELETE " + ICEBERG_TABLE + " PERMISSION_DENIED")
         .anyMatch(line -> line.matches("ada query .*DELETE.* PERMISSION_DENIED"))
-        // Neither the gateway's own commits nor the reconciler's polls.
+        // The gateway's own commits and the reconciler's polls are not audited.
         .noneMatch(line -> line.matches("admin (write table Table default.orders|view) .*"));
   }
 
@@ -374,7 +374,7 @@ abstract class AcceptanceSuite {
 
   @Test
   @Order(200)
-  void shouldKeepHistoryGrantsAndUsageAcrossARestart() throws Exception {
+  void shouldRetainHistoryGrantsAndUsageAcrossARestart() throws Exception {
     String sql = "SELECT count(DISTINCT md5(city || amount::VARCHAR)) FROM orders";
     String id = admin.submit(sql);
     assertThat(admin.rows(id)).hasToString("[[300]]");
@@ -403,7 +403,7 @@ abstract class AcceptanceSuite {
     Path file = folder.resolve("usage.csv");
 
     String usage = " FROM '" + file + "' WHERE day >= today() - 2 AND ";
-    // Her SELECT, her refused DELETE and her SHOW GRANTS.
+    // Ada ran a SELECT, a denied DELETE and a SHOW GRANTS.
     Eventually.holds(
         () -> {
           target.cli().and("sql", "--format", "csv", "SHOW USAGE").writeTo(file, "show the usage");
@@ -427,12 +427,12 @@ abstract class AcceptanceSuite {
         .allMatch(total -> total > 0);
   }
 
-  /** Runs the CLI; its output. */
+  /** Runs the CLI and returns its output. */
   String cli(String... arguments) {
     return target.cli().and(arguments).run("run the CLI");
   }
 
-  /** The final state of a job. */
+  /** Waits for a job to finish and returns its final status. */
   JsonNode awaitJob(JsonNode submitted) throws Exception {
     String path = "/api/v1/jobs/" + submitted.path("id").asText();
     Eventually.holds(
@@ -442,7 +442,7 @@ abstract class AcceptanceSuite {
     return admin.call("GET", path, null);
   }
 
-  /** A file of {@code suite/}, copied to where kubectl and the CLI can read it. */
+  /** Copies a resource from {@code suite/} to a file that kubectl and the CLI can read. */
   Path resource(String name) throws IOException {
     Path file = folder.resolve(name);
     try (InputStream content = AcceptanceSuite.class.getResourceAsStream("suite/" + name)) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** The acceptance suite on the unpacked release archive. */
+/** Runs the acceptance suite on the unpacked release archive. */
 class ArchiveAcceptanceIT extends AcceptanceSuite {
   @Override
   Target start(Path temporary) throws IOException {
@@ -16,7 +16,7 @@ class ArchiveAcceptanceIT extends AcceptanceSuite {
 
   @Test
   @Order(300)
-  void shouldRefuseCommandsThatNeedTheSources() {
+  void shouldRejectCommandsThatNeedTheSources() {
     assertThatThrownBy(() -> cli("test")).hasMessageContaining("Clone the project");
   }
 }

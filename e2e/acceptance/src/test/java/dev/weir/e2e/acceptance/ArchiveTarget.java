@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Standalone mode from the unpacked archive, without Java or Node.js on the PATH. */
 final class ArchiveTarget implements Target {
-  /** All that the launcher needs of the system. */
+  /** The only system executables that the launcher needs. */
   private static final List<String> PROGRAMS = List.of("bash", "dirname", "readlink");
 
   private static final int FLIGHT_PORT_OFFSET = 10;

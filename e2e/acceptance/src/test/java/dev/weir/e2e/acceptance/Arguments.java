@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The arguments of all processes of this machine, as every user of it sees them. */
+/** Samples the command lines of this machine's processes, which all local users can read. */
 final class Arguments {
   private Arguments() {}
 
-  /** Every command line that was seen while something ran. */
+  /** Returns all command lines observed while {@code action} runs. */
   static <T> Set<String> seenDuring(Supplier<T> action) {
     Set<String> seen = ConcurrentHashMap.newKeySet();
     CompletableFuture<T> running = CompletableFuture.supplyAsync(action);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A client that submits a statement as a job, waits for its end, and submits it again. */
+/** A client that repeatedly submits a statement as a job and waits for it to finish. */
 final class BackgroundWrites implements AutoCloseable {
   private static final long PAUSE_MILLIS = 300;
 
@@ -23,7 +23,7 @@ final class BackgroundWrites implements AutoCloseable {
   private final Thread thread;
   private volatile boolean stopping;
 
-  /** Starts it; the client is closed with this. */
+  /** Starts submitting. Closing this object also closes {@code web}. */
   BackgroundWrites(WebPort web, String sql) {
     this.web = web;
     this.request =
@@ -44,7 +44,7 @@ final class BackgroundWrites implements AutoCloseable {
     }
   }
 
-  /** An acknowledged job must succeed, whatever happens meanwhile. */
+  /** Waits for an acknowledged job, which must succeed despite any injected faults. */
   private void follow(String path) {
     try {
       AtomicReference<JsonNode> job = new AtomicReference<>();
@@ -60,7 +60,7 @@ final class BackgroundWrites implements AutoCloseable {
     }
   }
 
-  /** Waits until that many more jobs have succeeded. */
+  /** Waits until the given number of additional jobs have succeeded. */
   void awaitMore(int jobs) throws Exception {
     int target = succeeded.get() + jobs;
     Eventually.holds(
@@ -74,7 +74,7 @@ final class BackgroundWrites implements AutoCloseable {
     return succeeded.get();
   }
 
-  /** Acknowledged jobs that failed or never ended. */
+  /** Returns the acknowledged jobs that failed or never finished. */
   List<String> failures() {
     return List.copyOf(failures);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The acceptance step for a load of several files. */
+/** The acceptance step that loads several files at once. */
 final class FileLoads {
   private FileLoads() {}
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of the laptop, unchanged, in a cluster. */
+/** Runs the flights example from standalone mode, unchanged, in a cluster. */
 @Tag("long")
 class FlightsE2E {
   private static final Path EXAMPLE =
@@ -46,7 +46,7 @@ class FlightsE2E {
   }
 
   @Test
-  void shouldHaveTheNumbersOfTheFileOnItsDashboard(@TempDir Path folder) throws Exception {
+  void shouldShowDashboardValuesThatMatchTheSourceFile(@TempDir Path folder) throws Exception {
     OperatedCluster operated = OperatedCluster.shared();
     client = operated.client();
     Path archive = operated.npm().add("vega-datasets", "3.2.1");
@@ -81,7 +81,7 @@ class FlightsE2E {
           .isEqualTo(ofTheFile(archive, folder));
       assertEveryChartHasRows(web);
     }
-    operated.figure("flights applied to its numbers", applied);
+    operated.figure("flights applied to dashboard values verified", applied);
 
     // When
     delete();
@@ -90,7 +90,7 @@ class FlightsE2E {
     assertThat(client.resources(Table.class).inNamespace(NAMESPACE).list().getItems()).isEmpty();
   }
 
-  /** All of it, until no pod is left. */
+  /** Deletes all of the example's resources and waits until no pod is left. */
   private void delete() throws IOException {
     try (Stream<Path> files = Files.list(EXAMPLE)) {
       for (Path file : files.sorted().toList()) {
@@ -116,7 +116,7 @@ class FlightsE2E {
     }
   }
 
-  /** What DuckDB says of the same file. */
+  /** Computes the expected result by querying the source file with DuckDB. */
   private static String ofTheFile(Path archive, Path folder) throws Exception {
     Command.of("tar", "-xzf", archive.toString(), "-C", folder.toString()).run("unpack " + archive);
     Path file = folder.resolve("package/data/flights-3m.parquet");

@@ -39,8 +39,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A Warehouse and its dashboards from the commits of a Git repository, brought by Flux as the
- * example says, on real pods.
+ * Deploys a Warehouse and its dashboards from a Git repository to real pods, using Flux as in the
+ * example.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,15 +50,15 @@ class GitOpsE2E {
   private static final Path EXAMPLE =
       Path.of(System.getProperty("weir.root"), "examples/kubernetes/flux/resources.yaml");
 
-  // The Kustomizations of the example.
+  // Names of the example's Kustomizations.
   private static final String WAREHOUSE = "warehouse";
   private static final String DASHBOARDS = "dashboards";
 
-  /** A test has less patience than the people of the example. */
+  /** Overrides the example's intervals with shorter ones. */
   private static final Map<String, Object> QUICK =
       Map.of("interval", "5s", "retryInterval", "2s", "targetNamespace", NAMESPACE);
 
-  /** The same with the shortest wait for health that Flux knows. */
+  /** The same overrides, plus the shortest health check timeout that Flux supports. */
   private static final Map<String, Object> QUICKER =
       Stream.concat(QUICK.entrySet().stream(), Stream.of(Map.entry("timeout", "30s")))
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -107,7 +107,7 @@ class GitOpsE2E {
 
   @Test
   @Order(10)
-  void shouldMakeAWarehouseAndThenItsDashboards() throws Exception {
+  void shouldCreateAWarehouseAndThenItsDashboards() throws Exception {
     // Given
     repository.write("warehouse/warehouse.yaml", text("warehouse.yaml"));
     repository.write("warehouse/sales.yaml", TABLE);
@@ -123,7 +123,7 @@ class GitOpsE2E {
     // Then
     flux.await(DASHBOARDS, "waiting", waiting -> waiting.reason().equals("DependencyNotReady"));
     assertThat(client.resources(Dashboard.class).inNamespace(NAMESPACE).list().getItems())
-        .as("dashboards before there is a warehouse")
+        .as("dashboards before the Warehouse exists")
         .isEmpty();
 
     awaitReady(WAREHOUSE, revision);
@@ -132,18 +132,18 @@ class GitOpsE2E {
                 find(Warehouse.class, Stack.WAREHOUSE),
                 find(ComputeCluster.class, Stack.CLUSTER),
                 find(Table.class, "sales")))
-        .as("what Flux calls healthy")
+        .as("resources that Flux reports as healthy")
         .allSatisfy(resource -> assertThat(isReady(resource)).isTrue());
     operated.figure("commit published to Warehouse ready", published);
 
     awaitReady(DASHBOARDS, revision);
-    operated.figure("commit published to all of it ready", published);
+    operated.figure("commit published to all resources Ready", published);
     assertThat(titles()).containsExactly("overview");
   }
 
   @Test
   @Order(20)
-  void shouldBringACommitWithANewDashboardToReady() throws Exception {
+  void shouldDeployANewDashboardFromACommit() throws Exception {
     repository.write("dashboards/amounts.yaml", dashboard("amounts", "sum(amount)"));
 
     double published = operated.seconds();
@@ -162,7 +162,7 @@ class GitOpsE2E {
 
   @Test
   @Order(30)
-  void shouldTakeBackWhatSomebodyChangesInADashboard() throws Exception {
+  void shouldRevertManualChangesToADashboard() throws Exception {
     double changed = operated.seconds();
     long before = find(Dashboard.class, "amounts").getMetadata().getGeneration();
     stack.patch(Dashboard.class, "amounts", "{\"spec\":{\"title\":\"By hand\"}}");
@@ -170,18 +170,19 @@ class GitOpsE2E {
     Eventually.holds(
         () -> {
           Dashboard stored = find(Dashboard.class, "amounts");
-          // Once by hand and once by Flux, who may be the faster one.
+          // One generation for the manual edit and one for Flux's revert, which may already have
+          // happened.
           assertThat(stored.getMetadata().getGeneration()).isGreaterThanOrEqualTo(before + 2);
           assertThat(stored.getSpec().title()).isEqualTo("amounts");
           assertThat(isReady(stored)).isTrue();
         });
     assertThat(titles()).containsExactly("amounts", "overview");
-    operated.figure("changed by hand to taken back by Flux", changed);
+    operated.figure("manual change to revert by Flux", changed);
   }
 
   @Test
   @Order(40)
-  void shouldMakeADashboardAgainThatSomebodyDeletes() throws Exception {
+  void shouldRecreateAManuallyDeletedDashboard() throws Exception {
     String uid = find(Dashboard.class, "overview").getMetadata().getUid();
 
     client.resources(Dashboard.class).inNamespace(NAMESPACE).withName("overview").delete();
@@ -197,21 +198,21 @@ class GitOpsE2E {
 
   @Test
   @Order(50)
-  void shouldScaleUpWhatSomebodyScalesDown() throws Exception {
+  void shouldRevertAManualScaleDown() throws Exception {
     Deployment before = gateway();
 
     stack.patch(Deployment.class, before.getMetadata().getName(), "{\"spec\":{\"replicas\":0}}");
 
     Eventually.holds(
         () -> {
-          // Once by hand, and once by the operator.
+          // One generation for the manual edit and one for the operator's revert.
           assertThat(gateway().getMetadata().getGeneration())
               .isGreaterThanOrEqualTo(before.getMetadata().getGeneration() + 2);
           assertThat(gateway().getSpec().getReplicas()).isEqualTo(before.getSpec().getReplicas());
         });
     stack.awaitPods("gateway", before.getSpec().getReplicas());
     stack.awaitReady();
-    // Neither Flux nor the operator has anything to correct in what the other writes.
+    // Flux and the operator do not overwrite each other's changes.
     assertThat(find(Warehouse.class, Stack.WAREHOUSE).getMetadata().getGeneration()).isEqualTo(1);
   }
 
@@ -223,9 +224,9 @@ class GitOpsE2E {
     double published = operated.seconds();
     Kustomization given =
         flux.awaitFailure(DASHBOARDS, publish("Show the greatest amount, misspelt"));
-    operated.figure("commit with a broken Dashboard published to said so", published);
+    operated.figure("commit with an invalid Dashboard published to error reported", published);
 
-    // A webhook says it where the dashboard is applied, the operator where it is stored.
+    // The error comes from the admission webhook on apply, or from the operator's status.
     String words =
         given.message()
             + find("broken").map(Dashboard::getStatus).map(Serialization::asYaml).orElse("");
@@ -237,20 +238,20 @@ class GitOpsE2E {
 
   @Test
   @Order(70)
-  void shouldBeReadyWithTheCommitThatMendsIt() throws Exception {
+  void shouldBecomeReadyAfterACommitFixesTheDashboard() throws Exception {
     repository.write("dashboards/broken.yaml", dashboard("broken", "max(amount)"));
 
     double published = operated.seconds();
     awaitReady(DASHBOARDS, publish("Spell amount"));
 
-    operated.figure("commit that mends published to its Kustomization ready", published);
+    operated.figure("fix published to Kustomization Ready", published);
     assertThat(isReady(find(Dashboard.class, "broken"))).isTrue();
     assertThat(titles()).containsExactly("amounts", "broken", "overview");
   }
 
   @Test
   @Order(80)
-  void shouldDeleteWhatACommitTakesAway() throws Exception {
+  void shouldDeleteADashboardRemovedByACommit() throws Exception {
     repository.delete("dashboards/amounts.yaml");
 
     double published = operated.seconds();
@@ -261,14 +262,14 @@ class GitOpsE2E {
         .inNamespace(NAMESPACE)
         .withName("amounts")
         .waitUntilCondition(Objects::isNull, 2, TimeUnit.MINUTES);
-    operated.figure("commit published to Dashboard gone", published);
+    operated.figure("commit published to Dashboard deleted", published);
     assertThat(titles()).containsExactly("broken", "overview");
     awaitReady(DASHBOARDS, revision);
   }
 
   @Test
   @Order(90)
-  void shouldTakeAllOfItAway() {
+  void shouldDeleteAllResourcesWithTheKustomizations() {
     flux.delete(DASHBOARDS);
     flux.delete(WAREHOUSE);
 
@@ -317,7 +318,7 @@ class GitOpsE2E {
                     condition.type().equals("Ready") && condition.status().equals(Condition.TRUE));
   }
 
-  /** Of the dashboards that the web app shows. */
+  /** Returns the titles of the dashboards shown in the web UI. */
   private List<String> titles() throws IOException, InterruptedException {
     try (WebPort web = stack.web()) {
       return web.call("GET", "/api/v1/dashboards", null).findValuesAsText("title");

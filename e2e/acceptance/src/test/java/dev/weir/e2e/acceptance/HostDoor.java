@@ -18,23 +18,26 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * An ingress as a program meets it that knows a host by its name and trusts one authority: chain
- * and name are verified. The JDK's own HTTP client cannot be told where a name leads.
+ * A minimal HTTP client for an ingress that verifies the certificate chain and host name. The JDK's
+ * HTTP client is not used because it cannot override name resolution.
  *
- * @param host name that the caller wants to speak to
- * @param httpPort of loopback, that leads to the ingress
- * @param httpsPort of loopback, that leads to the ingress
- * @param tls whom the caller trusts
+ * @param host the virtual host to request
+ * @param httpPort loopback port that forwards to the ingress's HTTP port
+ * @param httpsPort loopback port that forwards to the ingress's HTTPS port
+ * @param tls defines the trusted CAs
  */
 record HostDoor(String host, int httpPort, int httpsPort, SSLContext tls) {
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  /** One that every server has. By default a JDK makes keys of two kinds for each connection. */
+  /**
+   * A key exchange group that all servers support. By default the JDK generates two key shares per
+   * connection.
+   */
   private static final String[] GROUP = {"x25519"};
 
   private static final Pattern ID = Pattern.compile("\"id\":\"([^\"]+)\"");
 
-  /** For somebody who trusts an authority and nobody else. */
+  /** Creates a client that trusts only the given CA. */
   static HostDoor trusting(Credential authority, String host, int httpPort, int httpsPort) {
     try {
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -54,39 +57,39 @@ record HostDoor(String host, int httpPort, int httpsPort, SSLContext tls) {
     }
   }
 
-  /** The same way in, with another host in mind. */
+  /** Returns a client for another virtual host on the same ingress. */
   HostDoor at(String otherHost) {
     return new HostDoor(otherHost, httpPort, httpsPort, tls);
   }
 
-  /** The whole answer of plain HTTP, from its status line to its end. */
+  /** Sends a GET over plain HTTP and returns the raw response, including the status line. */
   String plain(String path) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort)) {
       return answer(socket, "GET", path, "", "");
     }
   }
 
-  /** The whole answer over TLS to a caller without a token. */
+  /** Sends an unauthenticated GET over TLS and returns the raw response. */
   String get(String path) throws IOException {
     return secure("GET", path, "", "");
   }
 
-  /** The whole answer over TLS. */
+  /** Sends an authenticated GET over TLS and returns the raw response. */
   String get(String path, String token) throws IOException {
     return secure("GET", path, bearer(token), "");
   }
 
-  /** The whole answer over TLS. */
+  /** Sends an authenticated POST over TLS and returns the raw response. */
   String post(String path, String token, String json) throws IOException {
     return secure("POST", path, bearer(token) + "Content-Type: application/json\r\n", json);
   }
 
-  /** Runs a query to its end, as the web app does; the text with its rows. */
+  /** Runs a query to completion as the web UI does, and returns the raw response with its rows. */
   String query(String sql, String token) throws IOException {
     String taken = post("/api/v1/queries", token, "{\"sql\": \"" + sql + "\"}");
     Matcher id = ID.matcher(taken);
     if (!id.find()) {
-      throw new IOException("the query was not taken: " + taken);
+      throw new IOException("the query was not accepted: " + taken);
     }
     String query = "/api/v1/queries/" + id.group(1);
     String answer = get(query + "/events", token);
@@ -122,7 +125,7 @@ record HostDoor(String host, int httpPort, int httpsPort, SSLContext tls) {
     socket.getOutputStream().flush();
     byte[] read = socket.getInputStream().readAllBytes();
     if (read.length == 0) {
-      throw new EOFException("the connection ended without an answer");
+      throw new EOFException("the connection closed without a response");
     }
     return new String(read, StandardCharsets.UTF_8);
   }

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The quickstart as its reader does it, reached by its host through a real ingress controller.
- * Alone on the machine: what requests meet while pods start is not to depend on other tests.
+ * Follows the quickstart and accesses Weir by host name through a real ingress controller. Runs
+ * alone, so that other tests do not affect request timing while pods start.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -46,14 +46,15 @@ class IngressE2E {
   private static final String NAMESPACE = "default";
   private static final String HOST = "weir.example.com";
 
-  /** Longer than proxies wait for an answer when nobody tells them to: Envoy 15 s. */
+  /** Longer than the default response timeout of proxies, which is 15 s for Envoy. */
   private static final Duration PATIENCE = Duration.ofSeconds(18);
 
-  // Two cores must carry this load and start new pods too. Each call makes a TLS connection.
+  // Low because two cores must handle this load while starting pods, and each call opens a TLS
+  // connection.
   private static final int REQUESTS_PER_SECOND = 10;
   private static final int QUERIES_PER_SECOND = 2;
 
-  private final CertificateAuthority authority = new CertificateAuthority("Example authority");
+  private final CertificateAuthority authority = new CertificateAuthority("Example CA");
 
   @TempDir static Path folder;
   private OperatedCluster operated;
@@ -70,7 +71,7 @@ class IngressE2E {
     stack = new Stack(operated, NAMESPACE, "lake");
     double begun = operated.seconds();
     contour = Contour.install(operated.cluster(), client, operated.binaries());
-    operated.figure("manifest of Contour", begun);
+    operated.figure("install Contour", begun);
     putCertificate();
   }
 
@@ -80,11 +81,11 @@ class IngressE2E {
       double begun = operated.seconds();
       contour.uninstall();
       stack.delete();
-      operated.figure("quickstart deleted to nothing left", begun);
+      operated.figure("quickstart deletion to cleanup", begun);
     }
   }
 
-  /** As somebody does who has no cert-manager. */
+  /** Creates the TLS Secret manually, as a user without cert-manager would. */
   private void putCertificate() {
     authority.server("CN=" + HOST, List.of(HOST), List.of()).write(folder, HOST);
     kubectl(
@@ -101,7 +102,7 @@ class IngressE2E {
         .and(arguments)
         .with("KUBECONFIG", operated.cluster().kubeconfig().toString())
         .in(CLONE)
-        .run("do what the reader does");
+        .run("run the documented command");
   }
 
   @Test
@@ -112,7 +113,7 @@ class IngressE2E {
     List<String> printed = new ArrayList<>();
     for (String command : Readme.commands()) {
       printed.add(readme.type(command));
-      operated.figure("typed until done: " + command, applied);
+      operated.figure("command completed: " + command, applied);
     }
 
     stack.awaitReady();
@@ -124,7 +125,7 @@ class IngressE2E {
     door = HostDoor.trusting(authority.self(), HOST, contour.forwardHttp(), contour.forwardHttps());
 
     assertThat(door.get("/")).startsWith("HTTP/1.1 200").contains("<title>");
-    operated.figure("kubectl apply to the page by its host over TLS", applied);
+    operated.figure("kubectl apply to first page over TLS", applied);
     WarehouseStatus status =
         client.resources(Warehouse.class).inNamespace(NAMESPACE).withName("lake").get().getStatus();
     assertThat(status.url()).isEqualTo("https://" + HOST);
@@ -133,13 +134,10 @@ class IngressE2E {
 
   @Test
   @Order(20)
-  void shouldShowACertificateForThatHostAloneFromAnAuthorityThatIsTrusted() {
+  void shouldPresentACertificateOnlyForItsHostFromATrustedCa() {
     HostDoor stranger =
         HostDoor.trusting(
-            new CertificateAuthority("Another one").self(),
-            HOST,
-            door.httpPort(),
-            door.httpsPort());
+            new CertificateAuthority("Another CA").self(), HOST, door.httpPort(), door.httpsPort());
 
     assertThatThrownBy(() -> stranger.get("/"))
         .isInstanceOf(SSLHandshakeException.class)
@@ -149,7 +147,7 @@ class IngressE2E {
 
   @Test
   @Order(30)
-  void shouldSendWhoComesWithoutTlsThere() throws IOException {
+  void shouldRedirectHttpToHttps() throws IOException {
     for (String path : List.of("/", "/d/on-time?x=1", "/api/v1/status", "/iceberg/v1/config")) {
       assertThat(door.plain(path))
           .startsWith("HTTP/1.1 301")
@@ -160,11 +158,11 @@ class IngressE2E {
 
   @Test
   @Order(40)
-  void shouldAnswerToItsOwnNameAndToWhoIsKnown() throws IOException {
+  void shouldServeOnlyItsOwnHostAndAuthenticatedCallers() throws IOException {
     assertThat(door.at("other.example.com").plain("/")).startsWith("HTTP/1.1 404");
     for (String path : List.of("/api/v1/status", "/iceberg/v1/config")) {
       assertThat(door.get(path)).as(path).startsWith("HTTP/1.1 401");
-      assertThat(door.get(path, "of-nobody")).as(path).startsWith("HTTP/1.1 401");
+      assertThat(door.get(path, "invalid-token")).as(path).startsWith("HTTP/1.1 401");
     }
     assertThat(door.get("/api/v1/status", token)).startsWith("HTTP/1.1 200");
   }
@@ -188,8 +186,8 @@ class IngressE2E {
   @DisabledIfEnvironmentVariable(
       named = "WEIR_SKIP_BROWSER",
       matches = "1",
-      disabledReason = "there is no Chromium; ./weir test names it at its end")
-  void shouldBeUsedInARealChromium() throws IOException {
+      disabledReason = "Chromium is not installed; ./weir test reports this when it finishes")
+  void shouldWorkInChromium() throws IOException {
     Path certificate = folder.resolve("authority.crt");
     Files.write(certificate, authority.self().certificatePem());
     double begun = operated.seconds();
@@ -202,12 +200,12 @@ class IngressE2E {
         .with("WEIR_CA", certificate.toString())
         .follow("use the app in Chromium", System.out::println);
 
-    operated.figure("four visits by Chromium", begun);
+    operated.figure("four page loads in Chromium", begun);
   }
 
   @Test
   @Order(70)
-  void shouldKeepACallOpenWhileTheClusterSleeps() throws Exception {
+  void shouldHoldARequestOpenWhileTheClusterIsSuspended() throws Exception {
     stack.patch(ComputeCluster.class, "default", "{\"spec\":{\"suspend\":true}}");
     stack.awaitPods("compute", 0);
     String id;
@@ -220,7 +218,7 @@ class IngressE2E {
           thread.submit(() -> door.get("/api/v1/queries/" + id + "/events", token));
       OperatorPod.Usage then = operated.operator().usage();
       TimeUnit.MILLISECONDS.sleep(PATIENCE.toMillis());
-      operated.usage("while the cluster sleeps", then);
+      operated.usage("while the cluster is suspended", then);
       stack.patch(ComputeCluster.class, "default", "{\"spec\":{\"suspend\":false}}");
 
       assertThat(events.get(2, TimeUnit.MINUTES))
@@ -229,10 +227,12 @@ class IngressE2E {
     }
   }
 
-  /** One pod of each part: each is there twice for a while, and the old one goes in peace. */
+  /**
+   * Each component has one pod, which overlaps with its replacement and then shuts down gracefully.
+   */
   @Test
   @Order(80)
-  void shouldAnswerEverythingWhileAnotherVersionComesAndTheOperatorIsKilled() throws Exception {
+  void shouldServeAllRequestsDuringAnUpgradeWithAnOperatorCrash() throws Exception {
     List<String> pages = List.of("/", "/queries", "/dashboards", "/catalog", "/api/v1/status");
     try (SteadyLoad requests =
             new SteadyLoad(
@@ -264,7 +264,7 @@ class IngressE2E {
                         .allMatch(pod -> Readiness.isPodReady(pod) && IngressE2E.isNext(pod)),
             component);
       }
-      operated.figure("another version of every part, operator killed meanwhile", begun);
+      operated.figure("upgrade of all components with an operator crash", begun);
       stack.awaitReady();
       requests.close();
       queries.close();

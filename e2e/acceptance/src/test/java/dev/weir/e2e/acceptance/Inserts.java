@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A client that inserts one row after the other, and remembers which were acknowledged. A row whose
- * insert failed is left alone: whether it is there is not known.
+ * A client that inserts rows one at a time and records which were acknowledged. A failed insert is
+ * not retried, because its outcome is unknown.
  */
 final class Inserts implements AutoCloseable {
   private final Supplier<WebPort> doors;
@@ -18,8 +18,10 @@ final class Inserts implements AutoCloseable {
   private long next;
 
   /**
-   * @param doors a way in, asked for anew when one has failed
-   * @param first id of the first row
+   * Starts inserting.
+   *
+   * @param doors opens a connection; called again after a failure
+   * @param first ID of the first row
    */
   Inserts(Supplier<WebPort> doors, long first) {
     this.doors = doors;
@@ -50,24 +52,24 @@ final class Inserts implements AutoCloseable {
     }
   }
 
-  /** Waits until so many more rows were acknowledged. */
+  /** Waits until the given number of additional rows are acknowledged. */
   void awaitMore(int rows) throws InterruptedException {
     int target = acknowledged.size() + rows;
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
     while (acknowledged.size() < target) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("writes do not go on: %d failed".formatted(failures));
+        throw new AssertionError("inserts are not making progress: %d failed".formatted(failures));
       }
       TimeUnit.MILLISECONDS.sleep(50);
     }
   }
 
-  /** Rows of which the client was told that they are there. */
+  /** Returns the IDs of the acknowledged rows. */
   Set<Long> acknowledged() {
     return acknowledged;
   }
 
-  /** Statements that failed. */
+  /** Returns the number of failed statements. */
   long failures() {
     return failures;
   }

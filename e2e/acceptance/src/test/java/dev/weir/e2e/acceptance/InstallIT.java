@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Standalone mode from a fresh clone; {@link ArchiveAcceptanceIT} covers the archive. */
+/**
+ * Tests standalone mode from a fresh clone. {@link ArchiveAcceptanceIT} covers the release archive.
+ */
 @Tag("long")
 class InstallIT {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
@@ -34,7 +36,7 @@ class InstallIT {
         load: [{source: people.csv}]
       """;
 
-  /** A build with an empty repository of libraries takes minutes. */
+  /** A build with an empty dependency cache takes minutes. */
   private static final Duration BUILD_LIMIT = Duration.ofMinutes(20);
 
   @TempDir Path temp;

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** What a platform engineer does: the chart by Helm, and resources. */
+/** Installs the Helm chart and applies resources as a platform engineer would. */
 final class Installation {
   static final String NAMESPACE = WeirRelease.NAMESPACE;
 
@@ -23,7 +23,7 @@ final class Installation {
 
   private Installation() {}
 
-  /** The CRDs and the operator, until it is ready. */
+  /** Installs the CRDs and the operator, and waits until the operator is ready. */
   static void install(
       TestCluster cluster, ClusterBinaries binaries, KubernetesClient client, URI npmRegistry) {
     try {
@@ -34,7 +34,7 @@ final class Installation {
     }
   }
 
-  /** A namespace in which pods have few rights. */
+  /** Creates a namespace with restrictive pod security settings. */
   static void namespace(KubernetesClient client, String name) {
     var unused =
         client
@@ -48,7 +48,7 @@ final class Installation {
             .serverSideApply();
   }
 
-  /** A file of this package; all of it into that namespace, which is made. */
+  /** Creates the namespace and applies all resources from a file of this package to it. */
   static void apply(KubernetesClient client, String file, String namespace) {
     namespace(client, namespace);
     try (InputStream content = Installation.class.getResourceAsStream(file)) {

@@ -8,11 +8,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Queries over JDBC that return one column of integers. */
+/** Runs JDBC queries that return one integer column. */
 final class Jdbc {
   private Jdbc() {}
 
-  /** In a local DuckDB, which checks the files that Weir has written. */
+  /** Runs a query in a local DuckDB, to verify files that Weir has written. */
   static List<Long> duckDb(String sql) throws SQLException {
     return longs("jdbc:duckdb:", sql);
   }

@@ -7,22 +7,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An npm registry that pods reach: documents and archives as files, fetched by the machine's own
- * npm.
+ * A static npm registry that pods can reach, populated with the host's npm.
  *
- * @param folder that is served
- * @param address of it
+ * @param folder the directory that is served
+ * @param address the registry URL
  */
 record NpmMirror(Path folder, URI address) {
 
-  /** Takes in one version of a package; its archive. */
+  /** Adds one version of a package and returns the path of its archive. */
   Path add(String name, String version) throws IOException {
     String wanted = name + "@" + version;
     Command.of("npm", "pack", "--silent", wanted, "--pack-destination", folder.toString())
         .run("fetch npm package " + wanted);
     String integrity =
         Command.of("npm", "view", "--silent", wanted, "dist.integrity")
-            .run("ask for its hash")
+            .run("read the package's integrity hash")
             .strip();
     String archive = name + "-" + version + ".tgz";
     Files.writeString(

@@ -27,9 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Nodes with real pods, and the operator by Helm: two nodes for the quickstart, three and an
- * ingress for the long tests. One for all tests of a JVM, each with a namespace of its own; it ends
- * with the JVM. Where there can be none, the test is skipped and says why.
+ * A cluster with real pods and the operator installed by Helm: two nodes for the quickstart, or
+ * three nodes and an ingress for the long tests. All tests in a JVM share it, each in its own
+ * namespace, and it is stopped when the JVM exits. If no cluster can run here, tests are skipped
+ * with the reason.
  */
 final class OperatedCluster {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
@@ -37,7 +38,7 @@ final class OperatedCluster {
   private static final boolean LONG_TESTS =
       !System.getProperty("weir.tests.excluded", "").equals("long");
 
-  /** Another version of the data plane, which every node knows too. */
+  /** A second version of the data plane image, which is also loaded on every node. */
   static final String NEXT =
       WeirImages.SERVER.substring(0, WeirImages.SERVER.lastIndexOf(':')) + ":next";
 
@@ -64,7 +65,9 @@ final class OperatedCluster {
     npm = new NpmMirror(packages, cluster.serve(packages));
   }
 
-  /** What is left of one that did not start would be in the way of the next class. */
+  /**
+   * Starts the cluster, cleaning up after a failed start so that later test classes are unaffected.
+   */
   private static LocalCluster up(LocalClusters clusters, ClusterSpec spec) {
     try {
       return clusters.up(spec);
@@ -74,7 +77,7 @@ final class OperatedCluster {
     }
   }
 
-  /** All that tests run: brought to the nodes once, and together. */
+  /** Returns all images that the tests use, so that they are loaded onto the nodes in one step. */
   private static List<Image> images(ClusterBinaries binaries) {
     List<Image> ours = new WeirImages(CLONE, binaries, LONG_TESTS).all();
     if (!LONG_TESTS) {
@@ -91,7 +94,7 @@ final class OperatedCluster {
         .toList();
   }
 
-  /** Started on first use. */
+  /** Returns the shared cluster, starting it on first use. */
   static synchronized OperatedCluster shared() {
     if (shared == null) {
       List<String> missing = Preconditions.missingForNodes();
@@ -117,22 +120,21 @@ final class OperatedCluster {
     return cluster;
   }
 
-  /** The registry that the operator knows; empty at first. */
+  /** Returns the npm registry configured in the operator, which is initially empty. */
   NpmMirror npm() {
     return npm;
   }
 
-  /** With all rights; closed with the JVM. */
+  /** Returns a cluster-admin client, which is closed when the JVM exits. */
   KubernetesClient client() {
     return client;
   }
 
-  /** The programs that belong to a cluster. */
+  /** Returns the executables used to run the cluster. */
   ClusterBinaries binaries() {
     return binaries;
   }
 
-  /** The operator's pod. */
   OperatorPod operator() {
     return new OperatorPod(
         client,
@@ -148,7 +150,7 @@ final class OperatedCluster {
             .orElseThrow(() -> new AssertionError(Trouble.of(client, Installation.NAMESPACE))));
   }
 
-  /** Kills the operator, without a word to it, and waits until another is there. */
+  /** Force-kills the operator and waits for its replacement. */
   void killOperator() {
     Pod killed = operator().pod();
     client.pods().resource(killed).withGracePeriod(0).delete();
@@ -173,12 +175,12 @@ final class OperatedCluster {
     }
   }
 
-  /** Seconds since this was made. */
+  /** Returns the seconds elapsed since this object was created. */
   double seconds() {
     return progress.seconds();
   }
 
-  /** Says what the operator has used since then. */
+  /** Prints the operator's resource usage since {@code then}. */
   void usage(String when, OperatorPod.Usage then) throws IOException {
     OperatorPod.Usage now = operator().usage();
     System.out.printf(
@@ -190,7 +192,7 @@ final class OperatedCluster {
         now.memoryBytes() / 1_000_000);
   }
 
-  /** Says how long something took that began at {@link #seconds()}. */
+  /** Prints the time elapsed since a value of {@link #seconds()}. */
   void figure(String what, double since) {
     System.out.printf(Locale.ROOT, "FIGURE %s: %.1f s%n", what, seconds() - since);
   }

@@ -10,18 +10,18 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The operator's image, run from its own files as a container would see them. */
+/** Runs the operator from its unpacked image, with the files that a container would see. */
 @Tag("long")
 class OperatorImageE2E {
   @Test
-  void shouldTakeItsClassesFromTheStartUpCache() throws Exception {
+  void shouldLoadClassesFromTheStartupCache() throws Exception {
     ClusterBinaries binaries = RunnableImages.binaries();
     UnpackedImage image = RunnableImages.unpack(binaries, WeirImages::operator);
     try {
       image.writable("tmp/logs");
       String log = "-Xlog:class+load:file=/tmp/logs/classes";
 
-      // It lacks its settings, says so and ends.
+      // The operator reports its missing settings and exits.
       assertThat(image.program(binaries.minio(), Map.of("JDK_JAVA_OPTIONS", log)).succeeds())
           .isFalse();
 

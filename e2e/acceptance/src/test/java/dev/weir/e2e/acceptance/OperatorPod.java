@@ -17,11 +17,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What the pod of the operator says of itself. */
+/** Reads the metrics and resource usage of the operator's pod. */
 record OperatorPod(KubernetesClient client, Pod pod) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Samples of a metric, as text; those that are 0 are left out. */
+  /** Returns the nonzero samples of a metric as text lines. */
   List<String> metric(String name) throws IOException, InterruptedException {
     try (LocalPortForward forward = client.pods().resource(pod).portForward(7400);
         HttpClient http = HttpClient.newHttpClient()) {
@@ -37,11 +37,11 @@ record OperatorPod(KubernetesClient client, Pod pod) {
   }
 
   /**
-   * What it has used, as the kubelet has measured it last.
+   * Resource usage as last measured by the kubelet.
    *
-   * @param nanos when that was
-   * @param cpuNanos of a core since its start
-   * @param memoryBytes that it holds and that cannot be taken from it
+   * @param nanos time of the measurement
+   * @param cpuNanos CPU time since the pod started
+   * @param memoryBytes working set size
    */
   record Usage(long nanos, long cpuNanos, long memoryBytes) {}
 
@@ -58,10 +58,10 @@ record OperatorPod(KubernetesClient client, Pod pod) {
             one.at("/memory/workingSetBytes").asLong());
       }
     }
-    throw new AssertionError("the kubelet does not know the operator's pod: " + summary);
+    throw new AssertionError("the kubelet has no statistics for the operator's pod: " + summary);
   }
 
-  /** Waits until there is a sample with these labels that is not 0. */
+  /** Waits for a nonzero sample with the given labels. */
   void await(String name, String labels) throws Exception {
     Eventually.holds(() -> assertThat(metric(name)).anyMatch(line -> line.contains(labels)));
   }

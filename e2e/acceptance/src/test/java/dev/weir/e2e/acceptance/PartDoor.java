@@ -13,7 +13,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** A port of a pod for other parts, reached inside the pod: past every policy of the network. */
+/** A port-forward to a pod's internal gRPC port, which bypasses network policies. */
 final class PartDoor implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 10;
 
@@ -23,7 +23,7 @@ final class PartDoor implements AutoCloseable {
     this.forward = forward;
   }
 
-  /** Of the first pod of that component. */
+  /** Connects to the first pod of the component. */
   static PartDoor open(KubernetesClient client, String namespace, String component, int port) {
     Pod pod =
         client
@@ -37,8 +37,8 @@ final class PartDoor implements AutoCloseable {
   }
 
   /**
-   * How a call without the parts' token ends: UNAVAILABLE when the connection is refused, otherwise
-   * as whoever listens answers.
+   * Makes a call without the internal token and returns its status: UNAVAILABLE if the connection
+   * is rejected, otherwise the server's response.
    */
   Status.Code call(ChannelCredentials credentials, String name) {
     ManagedChannel channel =

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The Secrets with the certificates of a Warehouse's parts, and what its pods have of them. */
+/**
+ * Inspects the Secrets that hold a Warehouse's internal TLS certificates, and their copies mounted
+ * in pods.
+ */
 final class PartSecrets {
   private static final long EXEC_SECONDS = 20;
   private static final List<String> PODS = List.of("meta", "gateway", "compute", "web");
@@ -36,12 +39,12 @@ final class PartSecrets {
     this.prefix = warehouse + "-parts-";
   }
 
-  /** The authority that signs. */
+  /** Returns the current signing CA. */
   X509Certificate authority() {
     return trusted("authority").getFirst();
   }
 
-  /** The authorities that a part is to trust, newest first. */
+  /** Returns the CAs that a component should trust, newest first. */
   List<X509Certificate> trusted(String holder) {
     return certificates(entry(holder, TlsFolder.AUTHORITIES));
   }
@@ -54,7 +57,7 @@ final class PartSecrets {
     Stream.concat(PODS.stream(), Stream.of("operator")).forEach(this::delete);
   }
 
-  /** Waits until each part's Secret has a certificate that this authority has signed. */
+  /** Waits until every component's Secret has a certificate signed by this CA. */
   void awaitSignedBy(X509Certificate authority) throws Exception {
     Eventually.holds(
         () -> {
@@ -67,8 +70,8 @@ final class PartSecrets {
   }
 
   /**
-   * Waits until every pod has the files that its Secret has now. A kubelet looks once a minute, and
-   * when something about the pod has changed: that is brought about here.
+   * Waits until every pod has mounted the current content of its Secret. The kubelet syncs once a
+   * minute or when the pod changes, so this method modifies the pods.
    */
   void awaitInPods() throws Exception {
     for (String component : PODS) {

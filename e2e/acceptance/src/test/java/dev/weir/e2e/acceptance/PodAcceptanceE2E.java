@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The acceptance suite on real pods with a worker, Redis and PostgreSQL, followed by the faults
- * that only a cluster has.
+ * Runs the acceptance suite on real pods with a worker, Redis and PostgreSQL, followed by
+ * cluster-specific fault injection.
  */
 class PodAcceptanceE2E extends AcceptanceSuite {
   private static final List<String> COMPONENTS =
@@ -47,7 +47,7 @@ class PodAcceptanceE2E extends AcceptanceSuite {
         .doesNotContain("dev.weir.web.search.SearchService");
   }
 
-  /** The classes that have instances in the JVM of a component. */
+  /** Returns the classes that have instances in a component's JVM. */
   private List<String> instantiatedClasses(String component) {
     return List.of(
         pods.kubectl()

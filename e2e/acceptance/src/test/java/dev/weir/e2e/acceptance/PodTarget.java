@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Real pods, used with kubectl and the plugin of the unpacked archive, and reached by Services. */
+/**
+ * A target of real pods, managed with kubectl and the release archive's plugin, and accessed
+ * through Services.
+ */
 final class PodTarget implements Target {
   static final String NAMESPACE = "default";
 
@@ -89,7 +92,7 @@ final class PodTarget implements Target {
     return forward("gateway", PodEnvironment.FLIGHT_PORT);
   }
 
-  /** To the Service's address, which outlives the pods. */
+  /** Forwards a local port to the Service's address, which remains valid when pods are replaced. */
   private int forward(String component, int port) {
     String address =
         cluster
@@ -108,7 +111,7 @@ final class PodTarget implements Target {
   public void restart() {
     replace("gateway");
     replace("database");
-    // A web pod is unready while the database is down.
+    // A web pod is not ready while the database is down.
     stack.awaitPods("web", 1);
   }
 
@@ -147,7 +150,7 @@ final class PodTarget implements Target {
     return Trouble.of(cluster.client(), NAMESPACE);
   }
 
-  /** The content first: its finalizers need the Warehouse. */
+  /** Deletes the content resources first, because their finalizers need the Warehouse. */
   @Override
   public void close() {
     for (Path file : List.copyOf(applied).reversed()) {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Clients that run one query after the other, each another one, so that no answer is cached. */
+/** Clients that continuously run distinct queries, so that no result comes from the cache. */
 final class Queries implements AutoCloseable {
   private final Supplier<WebPort> doors;
   private final AtomicInteger next = new AtomicInteger();
@@ -16,7 +16,7 @@ final class Queries implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean over;
 
-  /** So many at once, from now on. */
+  /** Starts the given number of concurrent clients. */
   Queries(Supplier<WebPort> doors, int clients) {
     this.doors = doors;
     for (int i = 0; i < clients; i++) {
@@ -34,7 +34,7 @@ final class Queries implements AutoCloseable {
                         + " WHERE (a.range + b.range) % 4 = 1")
                 .toString();
         if (!rows.equals("[[" + (number + 15_000_000) + "]]")) {
-          failures.add("wrong answer to number " + number + ": " + rows);
+          failures.add("wrong result for query " + number + ": " + rows);
         }
         answered.incrementAndGet();
       }
@@ -43,21 +43,21 @@ final class Queries implements AutoCloseable {
     }
   }
 
-  /** Waits until so many more were answered. */
+  /** Waits until the given number of additional queries have succeeded. */
   void awaitMore(int queries) throws InterruptedException {
     int target = answered.get() + queries;
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
     while (answered.get() < target) {
       if (System.nanoTime() > deadline || !failures.isEmpty()) {
         throw new AssertionError(
-            "queries do not go on: %d of %d more answered, failures %s"
+            "queries are not making progress: %d of %d completed, failures %s"
                 .formatted(answered.get() - target + queries, queries, failures));
       }
       TimeUnit.MILLISECONDS.sleep(50);
     }
   }
 
-  /** What happened to those that were not answered rightly. */
+  /** Describes the queries that failed or returned a wrong result. */
   List<String> failures() {
     return List.copyOf(failures);
   }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the README promises of a cluster, on real pods: from the installation to nothing left. */
+/** Runs the README's Kubernetes quickstart on real pods, from installation to deletion. */
 class QuickstartE2E {
   private static final String NAMESPACE = "default";
   private static final String DASHBOARD =
@@ -27,7 +27,7 @@ class QuickstartE2E {
       """;
 
   @Test
-  void shouldAnswerAQueryAndADashboardAndLeaveNoPod() throws Exception {
+  void shouldServeAQueryAndADashboardAndLeaveNoPod() throws Exception {
     OperatedCluster operated = OperatedCluster.shared();
     KubernetesClient client = operated.client();
     Stack stack = new Stack(operated, NAMESPACE, "lake");
@@ -38,7 +38,7 @@ class QuickstartE2E {
     List<String> printed = new ArrayList<>();
     for (String command : Readme.commands()) {
       printed.add(readme.type(command));
-      operated.figure("typed until done: " + command, applied);
+      operated.figure("command completed: " + command, applied);
     }
 
     // Then

@@ -9,15 +9,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the README says about a cluster, typed as it is written. */
+/** Runs the README's Kubernetes commands exactly as written. */
 final class Readme {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
   private static final Pattern BLOCK =
       Pattern.compile("```sh kubernetes\n(.*?)```", Pattern.DOTALL);
 
   /**
-   * Other tests have the same processors, and images of the quick run have no start-up cache: pods
-   * need longer than in a cluster.
+   * Generous because other tests share the CPUs, and images in the quick run have no startup cache.
    */
   private static final int MINUTES_MAX = 10;
 
@@ -27,7 +26,7 @@ final class Readme {
     this.operated = operated;
   }
 
-  /** The lines of its block. */
+  /** Returns the commands in the README's code block. */
   static List<String> commands() throws IOException {
     Matcher block = BLOCK.matcher(Files.readString(CLONE.resolve("README.md")));
     if (!block.find()) {
@@ -37,9 +36,10 @@ final class Readme {
   }
 
   /**
-   * Runs one as somebody does who has typed what {@code ./weir cluster up --weir} prints.
+   * Runs a command in the environment that {@code ./weir cluster up --weir} prints. Fails on a
+   * nonzero exit code.
    *
-   * @return what it printed; another exit code than 0 is an error
+   * @return the command's output
    */
   String type(String command) {
     Path programs = operated.binaries().kubectl().getParent();
@@ -49,7 +49,7 @@ final class Readme {
         .within(Duration.ofMinutes(MINUTES_MAX + 1))
         .with("PATH", programs + ":" + CLONE + ":" + System.getenv("PATH"))
         .with("KUBECONFIG", operated.cluster().kubeconfig().toString())
-        // What ./weir needs was built by the build that this test is part of.
+        // The enclosing build has already built everything that ./weir needs.
         .with("WEIR_NO_BUILD", "1")
         .run(command);
   }

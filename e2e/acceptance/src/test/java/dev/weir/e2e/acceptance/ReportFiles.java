@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The files of reports are complete, follow the schedule's time zone and hold any text. */
+/**
+ * The acceptance step that checks that report files are complete, use the schedule's time zone and
+ * support any text.
+ */
 final class ReportFiles {
   private static final String PATH = "/api/v1/reports/files";
   private static final String REPORT =

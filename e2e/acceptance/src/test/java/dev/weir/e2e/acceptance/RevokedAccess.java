@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** The suite's step for stored output: it follows the user's permissions and identity. */
+/**
+ * The acceptance step that checks that access to stored output follows the user's current
+ * permissions and identity.
+ */
 final class RevokedAccess {
   private RevokedAccess() {}
 

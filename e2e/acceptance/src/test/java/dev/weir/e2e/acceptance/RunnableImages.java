@@ -15,13 +15,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** Weir's images as folders from which they can be run without a cluster. */
+/** Unpacks Weir's images into directories from which they can run without a cluster. */
 final class RunnableImages {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
 
   private RunnableImages() {}
 
-  /** What is built for them; where no image can be run, the test is skipped and says why. */
+  /**
+   * Returns the binaries for the images, or skips the test with a reason if images cannot run here.
+   */
   static ClusterBinaries binaries() {
     List<String> missing = Preconditions.missingForNodes();
     assumeTrue(
@@ -30,10 +32,10 @@ final class RunnableImages {
         BuildCache.ofUser(), CLONE.resolve("e2e/cluster/go"), new Progress(System.out));
   }
 
-  /** One of them, which the caller deletes. */
+  /** Unpacks one image. The caller must delete it. */
   static UnpackedImage unpack(ClusterBinaries binaries, Function<WeirImages, Image> which)
       throws IOException {
-    // Not in /tmp: the image is larger than what some machines have there.
+    // Avoid /tmp, which is smaller than the image on some machines.
     Path root =
         Files.createTempDirectory(Files.createDirectories(binaries.cache().folder()), "unpacked");
     return UnpackedImage.into(root, which.apply(new WeirImages(CLONE, binaries)));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The server's image, run from its own files as a container would see them. */
+/** Runs the server from its unpacked image, with the files that a container would see. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServerImageE2E {
@@ -55,7 +55,7 @@ class ServerImageE2E {
   }
 
   @Test
-  void shouldTakeTheClassesOfEveryRoleFromTheStartUpCache() throws Exception {
+  void shouldLoadClassesOfEveryRoleFromTheStartupCache() throws Exception {
     String printed = train("-Xlog:class+load:file=/tmp/training/classes");
 
     Map<String, String> sources = new HashMap<>();
@@ -82,7 +82,7 @@ class ServerImageE2E {
   }
 
   @Test
-  void shouldUnpackNoNativeLibraryAtItsStart() throws Exception {
+  void shouldNotExtractNativeLibrariesAtStartup() throws Exception {
     train("-Xlog:library=info:file=/tmp/training/libraries");
 
     assertThat(image.file("tmp/training/libraries"))
@@ -91,7 +91,7 @@ class ServerImageE2E {
   }
 
   @Test
-  void shouldSayNothingOfACacheThatDoesNotFit() throws Exception {
+  void shouldNotWarnAboutAnIncompatibleStartupCache() throws Exception {
     image.writable("tmp/logs");
     List<String> printed = new ArrayList<>();
     FileTime before = Files.getLastModifiedTime(image.file(JAR));
@@ -103,7 +103,7 @@ class ServerImageE2E {
               "WEIR_ROLE", "compute",
               "WEIR_DATA", "/tmp/logs");
 
-      // It lacks most settings, says so and ends.
+      // The server reports its missing settings and exits.
       assertThatThrownBy(() -> image.program(minio, settings).follow("run", printed::add))
           .isInstanceOf(WeirException.class);
     } finally {
@@ -117,6 +117,6 @@ class ServerImageE2E {
   }
 
   private String train(String option) {
-    return ServerTraining.of(image, minio, option).run("use every part of the image");
+    return ServerTraining.of(image, minio, option).run("exercise every component of the image");
   }
 }

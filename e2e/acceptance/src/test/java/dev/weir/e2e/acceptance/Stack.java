@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A Warehouse with ComputeCluster {@code default}, on pods, in one namespace. */
+/** A Warehouse and its {@code default} ComputeCluster, running on pods in one namespace. */
 final class Stack {
   static final String WAREHOUSE = "weir";
   static final String CLUSTER = "default";
@@ -33,12 +33,12 @@ final class Stack {
   private final String namespace;
   private final String warehouse;
 
-  /** Of Warehouse {@code weir}. */
+  /** Creates a stack for the Warehouse named {@code weir}. */
   Stack(OperatedCluster on, String namespace) {
     this(on, namespace, WAREHOUSE);
   }
 
-  /** Of a Warehouse that is applied otherwise. */
+  /** Creates a stack for a Warehouse that the caller applies. */
   Stack(OperatedCluster on, String namespace, String warehouse) {
     this.client = on.client();
     this.namespace = namespace;
@@ -70,11 +70,11 @@ final class Stack {
         .patch(PatchContext.of(PatchType.JSON_MERGE), json);
   }
 
-  /** The pod that leads the catalog's group, as the web server hears of it. */
+  /** Returns the pod that leads the catalog's Raft group, as reported by the web server. */
   String leader() throws Exception {
     AtomicReference<String> leader = new AtomicReference<>();
     try (WebPort web = web()) {
-      // It says so when it was not told in time.
+      // Retry, because the status may not name a leader yet.
       Eventually.holds(
           () -> {
             String parts = web.call("GET", "/api/v1/status", null).path("parts").toString();
@@ -86,7 +86,7 @@ final class Stack {
     return leader.get();
   }
 
-  /** Every acknowledged row is there, and none twice. */
+  /** Asserts that every acknowledged row exists exactly once. */
   void assertNothingIsLost(Inserts inserts) throws Exception {
     try (WebPort web = web()) {
       JsonNode rows = web.sql("SELECT id FROM written ORDER BY id");
@@ -96,7 +96,7 @@ final class Stack {
     }
   }
 
-  /** Its pods, each with how often its containers were started again. */
+  /** Returns the stack's pods with their container restart counts. */
   Map<String, String> pods() {
     return client.pods().inNamespace(namespace).list().getItems().stream()
         .collect(
@@ -108,7 +108,10 @@ final class Stack {
                         .collect(Collectors.joining(","))));
   }
 
-  /** The versions of the two resources: another one after every write. */
+  /**
+   * Returns the resource versions of the Warehouse and the ComputeCluster, which change on every
+   * write.
+   */
   Map<String, String> versions() {
     return Stream.of(
             client.resources(Warehouse.class).inNamespace(namespace).withName(WAREHOUSE).require(),
@@ -122,7 +125,7 @@ final class Stack {
                 HasMetadata::getKind, resource -> resource.getMetadata().getResourceVersion()));
   }
 
-  /** Where the first pod of a component runs. */
+  /** Returns the node on which a component's first pod runs. */
   String node(String component) {
     return client
         .pods()
@@ -163,7 +166,7 @@ final class Stack {
     }
   }
 
-  /** Waits until the Warehouse is ready with what it is to be now. */
+  /** Waits until the Warehouse is ready at its current generation. */
   void awaitReady() {
     try {
       client
@@ -184,7 +187,7 @@ final class Stack {
                 condition -> condition.type().equals("Ready") && condition.status().equals("True"));
   }
 
-  /** Deletes both and waits until no pod is left. */
+  /** Deletes the Warehouse and the ComputeCluster, and waits until no pod is left. */
   void delete() {
     client.resources(ComputeCluster.class).inNamespace(namespace).withName(CLUSTER).delete();
     client.resources(Warehouse.class).inNamespace(namespace).withName(warehouse).delete();

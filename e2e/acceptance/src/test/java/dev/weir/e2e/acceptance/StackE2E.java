@@ -35,7 +35,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** From the operator's installation and one Warehouse to answers, on real pods. */
+/**
+ * Tests the lifecycle of a Warehouse on real pods, from operator installation to queries, faults
+ * and deletion.
+ */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -44,14 +47,14 @@ class StackE2E {
   private static final WarehouseNames NAMES = new WarehouseNames(NAMESPACE, "weir");
 
   /**
-   * A port at which parts call one another.
+   * An internal port on which components call each other.
    *
-   * @param name that whoever listens proves
-   * @param answer to a call that nobody there knows, or that has no token
+   * @param name the name in the server's certificate
+   * @param answer the expected status of an unknown or unauthenticated call
    */
   private record Door(String component, int port, String name, Status.Code answer) {}
 
-  private static final List<Door> DOORS =
+  private static final List<Door> INTERNAL_PORTS =
       List.of(
           new Door("meta", 7420, "weir-meta.data.svc", Status.Code.UNAUTHENTICATED),
           new Door(
@@ -76,7 +79,7 @@ class StackE2E {
 
   @Test
   @Order(10)
-  void shouldMakeAWarehouseThatAnswers() throws Exception {
+  void shouldCreateAWarehouseThatServesQueries() throws Exception {
     double applied = operated.seconds();
     stack.apply();
     stack.await(pods -> !pods.isEmpty(), "storage");
@@ -84,7 +87,7 @@ class StackE2E {
     operated.killOperator();
 
     stack.awaitReady();
-    operated.figure("apply to ready, operator killed meanwhile", applied);
+    operated.figure("apply to Ready with an operator crash", applied);
 
     try (WebPort web = stack.web()) {
       web.sql("CREATE TABLE t (id BIGINT, name VARCHAR, PRIMARY KEY (id))");
@@ -96,14 +99,14 @@ class StackE2E {
 
   @ParameterizedTest
   @Order(12)
-  @FieldSource("DOORS")
-  void shouldLetInNobodyWithoutACertificate(Door of) throws Exception {
+  @FieldSource("INTERNAL_PORTS")
+  void shouldRejectClientsWithoutACertificate(Door of) throws Exception {
     PartTls parts = TestingTls.of(client, NAMES, "operator");
     ChannelCredentials nobody =
         TlsChannelCredentials.newBuilder().trustManager(parts.trust()).build();
 
     try (PartDoor door = PartDoor.open(client, NAMESPACE, of.component(), of.port())) {
-      // Somebody listens, and lets the operator in.
+      // The port is open and accepts the operator's certificate.
       assertThat(door.call(PartTls.ofClient(parts), of.name())).isEqualTo(of.answer());
       assertThat(door.call(nobody, of.name())).isEqualTo(Status.Code.UNAVAILABLE);
       assertThat(door.call(InsecureChannelCredentials.create(), of.name()))
@@ -111,10 +114,12 @@ class StackE2E {
     }
   }
 
-  /** The API server asks the operator's pods, which ask the web app's, which asks the gateway's. */
+  /**
+   * The request passes from the API server through the operator and the web server to the gateway.
+   */
   @Test
   @Order(15)
-  void shouldSayAtADryRunWhatIsWrongWithADashboard() {
+  void shouldReportDashboardErrorsInADryRun() {
     Dashboard right =
         Serialization.unmarshal(
             """
@@ -147,7 +152,7 @@ class StackE2E {
 
   @Test
   @Order(20)
-  void shouldAnswerThroughThePlugin() {
+  void shouldRunQueriesThroughThePlugin() {
     KubectlWeir plugin = KubectlWeir.of(cluster.kubeconfig());
     String count = "SELECT count(*) AS n FROM t";
 
@@ -171,20 +176,20 @@ class StackE2E {
     assertThat(plugin.run("logs", "gateway", "-n", NAMESPACE)).contains("[pod/weir-gateway-");
     assertThat(plugin.run("logs", "operator")).contains("[pod/weir-operator-");
     assertThatThrownBy(() -> plugin.run("sql", "SELECT * FROM tt", "-n", NAMESPACE))
-        .hasMessageContaining("ended with 1")
+        .hasMessageContaining("exited with code 1")
         .hasMessageContaining("tt");
     assertThatThrownBy(
             () ->
                 plugin
                     .command("sql", count, "-n", NAMESPACE)
-                    .with("WEIR_TOKEN", "of-nobody")
-                    .run("ask with a token that is none"))
+                    .with("WEIR_TOKEN", "invalid-token")
+                    .run("query with an invalid token"))
         .hasMessageContaining("UNAUTHENTICATED");
   }
 
   @Test
   @Order(25)
-  void shouldWriteNothingAndRestartNothingWhenTheOperatorIsStartedAnew() throws Exception {
+  void shouldWriteAndRestartNothingWhenTheOperatorRestarts() throws Exception {
     Map<String, String> pods = stack.pods();
     Map<String, String> versions = stack.versions();
 
@@ -202,13 +207,13 @@ class StackE2E {
 
   @Test
   @Order(30)
-  void shouldHoldAQueryWhileTheClusterSleeps() throws Exception {
+  void shouldQueueAQueryWhileTheClusterIsSuspended() throws Exception {
     KubectlWeir plugin = KubectlWeir.of(cluster.kubeconfig());
     plugin.run("suspend", "-n", NAMESPACE);
     stack.awaitPods("compute", 0);
     try (WebPort web = stack.web()) {
       String id = web.submit("SELECT count(*) + 1 FROM t");
-      // Not refused, and nothing to run on.
+      // The query is accepted, but there is no node to run it.
       for (int i = 0; i < 20; i++) {
         assertThat(web.state(id)).isIn("PLANNING", "QUEUED");
         TimeUnit.MILLISECONDS.sleep(100);
@@ -218,13 +223,13 @@ class StackE2E {
       plugin.run("resume", "-n", NAMESPACE);
 
       assertThat(web.rows(id).toString()).isEqualTo("[[1001]]");
-      operated.figure("cluster woken to held query answered", woken);
+      operated.figure("cluster resume to queued query result", woken);
     }
   }
 
   @Test
   @Order(35)
-  void shouldHaveAsManyNodesAsThereIsWorkAndNoneWhenThereIsNone() throws Exception {
+  void shouldAutoscaleWithLoadAndScaleToZero() throws Exception {
     stack.patch(
         ComputeCluster.class,
         "default",
@@ -235,22 +240,22 @@ class StackE2E {
     try (Queries queries = new Queries(stack::web, 20)) {
       double begun = operated.seconds();
       stack.awaitPods("compute", 4);
-      operated.figure("20 queries at once to 4 nodes", begun);
+      operated.figure("20 concurrent queries to 4 nodes", begun);
       double grown = operated.seconds();
       queries.awaitMore(40);
-      operated.figure("40 queries of 60 million pairs by 4 nodes", grown);
+      operated.figure("40 queries of 60 million pairs on 4 nodes", grown);
       queries.close();
       assertThat(queries.failures()).as("queries that failed").isEmpty();
     }
     double over = operated.seconds();
     operated.killOperator();
     stack.awaitPods("compute", 0);
-    operated.figure("the last query to no nodes, operator killed meanwhile", over);
+    operated.figure("last query to zero nodes with an operator crash", over);
 
     try (WebPort web = stack.web()) {
       double asked = operated.seconds();
       assertThat(web.sql("SELECT count(*) + 2 FROM t").toString()).isEqualTo("[[1002]]");
-      operated.figure("query at a suspended cluster to its answer", asked);
+      operated.figure("query on a suspended cluster to result", asked);
     }
     stack.patch(
         ComputeCluster.class, "default", "{\"spec\":{\"replicas\":1,\"autoscaling\":null}}");
@@ -259,7 +264,7 @@ class StackE2E {
 
   @Test
   @Order(40)
-  void shouldGrowTheCatalogWhileItIsWrittenTo() throws Exception {
+  void shouldScaleOutTheCatalogDuringWrites() throws Exception {
     try (WebPort web = stack.web()) {
       web.sql("CREATE TABLE written (id BIGINT, PRIMARY KEY (id))");
     }
@@ -281,7 +286,7 @@ class StackE2E {
 
   @Test
   @Order(45)
-  void shouldFinishGrowingAndShrinkingWhenTheOperatorIsKilledMeanwhile() throws Exception {
+  void shouldFinishScalingWhenTheOperatorIsKilled() throws Exception {
     try (Inserts inserts = new Inserts(stack::web, 50_000)) {
       inserts.awaitMore(5);
       for (int members : List.of(5, 3)) {
@@ -294,14 +299,14 @@ class StackE2E {
 
         stack.awaitPods("meta", members);
         stack.awaitReady();
-        operated.figure("catalog to " + members + " members, operator killed meanwhile", begun);
+        operated.figure("catalog scaled to " + members + " members with an operator crash", begun);
         inserts.awaitMore(5);
       }
       inserts.close();
       assertThat(inserts.failures()).as("statements that failed").isZero();
       stack.assertNothingIsLost(inserts);
     }
-    // Whoever was let go has no disk to come back with.
+    // Removed members lose their volumes, so they cannot rejoin with stale state.
     Eventually.holds(
         () ->
             assertThat(client.persistentVolumeClaims().inNamespace(NAMESPACE).list().getItems())
@@ -312,7 +317,7 @@ class StackE2E {
 
   @Test
   @Order(50)
-  void shouldGoOnWhenTheLeaderOfTheCatalogIsKilled() throws Exception {
+  void shouldContinueWhenTheCatalogLeaderIsKilled() throws Exception {
     try (Inserts inserts = new Inserts(stack::web, 100_000)) {
       inserts.awaitMore(5);
       String leader = stack.leader();
@@ -321,7 +326,7 @@ class StackE2E {
       client.pods().inNamespace(NAMESPACE).withName(leader).withGracePeriod(0).delete();
 
       inserts.awaitMore(5);
-      operated.figure("leader of the catalog killed to 5 rows written", killed);
+      operated.figure("catalog leader killed to 5 rows written", killed);
       stack.awaitPods("meta", 3);
       stack.awaitReady();
       inserts.close();
@@ -330,12 +335,12 @@ class StackE2E {
   }
 
   /**
-   * What the operator does when their time has come, as fast as it can be. Who has no power in the
-   * next tests comes back with what there is now.
+   * Performs the operator's certificate rotation as fast as possible. Nodes powered off in later
+   * tests must restart with the new certificates.
    */
   @Test
   @Order(55)
-  void shouldExchangeTheAuthorityAndAllCertificatesWithoutARestartOrAFailure() throws Exception {
+  void shouldRotateTheCaAndAllCertificatesWithoutRestartsOrFailures() throws Exception {
     PartSecrets secrets = new PartSecrets(client, NAMESPACE, "weir");
     X509Certificate former = secrets.authority();
     Map<String, String> pods = stack.pods();
@@ -356,7 +361,7 @@ class StackE2E {
       secrets.deleteCertificates();
       secrets.awaitSignedBy(secrets.authority());
       secrets.awaitInPods();
-      operated.figure("authority and all certificates exchanged", begun);
+      operated.figure("rotation of the CA and all certificates", begun);
 
       inserts.awaitMore(5);
       inserts.close();
@@ -367,10 +372,10 @@ class StackE2E {
     assertThat(stack.pods()).isEqualTo(pods);
   }
 
-  /** With an authority that they do not know yet, new connections are refused for a while. */
+  /** New connections fail for a while, until all components trust the new CA. */
   @Test
   @Order(57)
-  void shouldTrustNobodyOfBeforeWhenAllOfItIsDeletedAtOnce() throws Exception {
+  void shouldDistrustOldCertificatesWhenAllSecretsAreDeletedAtOnce() throws Exception {
     PartSecrets secrets = new PartSecrets(client, NAMESPACE, "weir");
     X509Certificate former = secrets.authority();
     Map<String, String> pods = stack.pods();
@@ -406,10 +411,10 @@ class StackE2E {
         .toList();
   }
 
-  /** Every part lets in somebody who trusts that authority alone. */
+  /** Asserts that a client that trusts only this CA can connect to every component. */
   private void assertShown(X509Certificate authority) throws Exception {
     PartTls caller = TestingTls.trusting(client, NAMES, "operator", authority);
-    for (Door of : DOORS) {
+    for (Door of : INTERNAL_PORTS) {
       try (PartDoor door = PartDoor.open(client, NAMESPACE, of.component(), of.port())) {
         assertThat(door.call(PartTls.ofClient(caller), of.name()))
             .as(of.component())
@@ -420,27 +425,27 @@ class StackE2E {
 
   @Test
   @Order(60)
-  void shouldGoOnWhenAMachineLosesItsPower() throws Exception {
+  void shouldContinueWhenANodeLosesPower() throws Exception {
     String lost = cluster.nodes().getLast();
     double cut = operated.seconds();
 
     cluster.powerCut(lost);
 
-    // Reads and writes by whoever is elsewhere, or comes back elsewhere.
+    // Pods on other nodes, and rescheduled pods, continue to serve reads and writes.
     try (Inserts inserts = new Inserts(stack::web, 200_000)) {
       try {
         inserts.awaitMore(5);
-        operated.figure("power cut to 5 rows written", cut);
+        operated.figure("power loss to 5 rows written", cut);
         for (String component : List.of("web", "gateway", "compute")) {
           stack.awaitElsewhere(component, List.of(lost));
         }
-        operated.figure("power cut to web, gateway and compute elsewhere", cut);
+        operated.figure("power loss to web, gateway and compute rescheduled", cut);
       } finally {
         cluster.powerOn(lost);
       }
 
       stack.awaitReady();
-      operated.figure("power cut to all ready again", cut);
+      operated.figure("power loss to all pods Ready", cut);
       inserts.awaitMore(5);
       inserts.close();
       stack.assertNothingIsLost(inserts);
@@ -449,7 +454,7 @@ class StackE2E {
 
   @Test
   @Order(65)
-  void shouldSayWhatIsWrongWhileMostOfTheCatalogHasNoPowerAndGoOnAfterwards() throws Exception {
+  void shouldReportCatalogQuorumLossAndRecover() throws Exception {
     String kept = stack.node("web");
     List<String> lost = cluster.nodes().stream().filter(node -> !node.equals(kept)).toList();
     try (Inserts inserts = new Inserts(stack::web, 300_000)) {
@@ -462,7 +467,7 @@ class StackE2E {
             .hasMessageContaining(": 503")
             .hasMessageContaining("UNAVAILABLE")
             .hasMessageContaining("a majority of the meta nodes");
-        operated.figure("query without most of the catalog to its error", asked);
+        operated.figure("query without catalog quorum to error", asked);
         stack.awaitPods("web", 1);
       } finally {
         lost.forEach(cluster::powerOn);
@@ -472,7 +477,7 @@ class StackE2E {
       stack.awaitPods("meta", 3);
       stack.awaitReady();
       inserts.awaitMore(5);
-      operated.figure("power for most of the catalog to 5 rows written", back);
+      operated.figure("catalog quorum restored to 5 rows written", back);
       inserts.close();
       stack.assertNothingIsLost(inserts);
     }
@@ -486,7 +491,7 @@ class StackE2E {
     assertThat(client.apps().statefulSets().inNamespace(NAMESPACE).list().getItems()).isEmpty();
     assertThat(client.apps().deployments().inNamespace(NAMESPACE).list().getItems()).isEmpty();
     assertThat(client.services().inNamespace(NAMESPACE).list().getItems()).isEmpty();
-    // What bears data stays, and what opens it.
+    // Data volumes and the Secrets needed to access them are retained.
     assertThat(client.persistentVolumeClaims().inNamespace(NAMESPACE).list().getItems())
         .extracting(claim -> claim.getMetadata().getName())
         .contains("data-weir-storage-0", "data-weir-database-0");

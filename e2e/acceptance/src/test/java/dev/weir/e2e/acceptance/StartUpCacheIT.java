@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The first start makes the JVM's start-up cache in the background, at the lowest priority. That
- * needs an idle processor, so this test is in the module that runs last.
+ * The first start creates the JVM startup cache in the background at the lowest priority. That
+ * needs an idle CPU, so this test is in the module that runs last.
  */
 @Tag("long")
 class StartUpCacheIT {
@@ -29,7 +29,7 @@ class StartUpCacheIT {
 
   @Test
   @Timeout(900)
-  void shouldUseTheCacheThatTheFirstStartMade() throws Exception {
+  void shouldUseTheCacheCreatedByTheFirstStart() throws Exception {
     // Given
     for (Path earlier : files(CACHE)) {
       Files.delete(earlier);
@@ -49,7 +49,7 @@ class StartUpCacheIT {
       assertThat(files(UNFINISHED)).hasSize(1);
       down.run("stop Weir");
       up.run("start Weir");
-      assertThat(files(UNFINISHED)).as("the second start makes no other one").hasSize(1);
+      assertThat(files(UNFINISHED)).as("the second start must not create another cache").hasSize(1);
       while (!files(UNFINISHED).isEmpty()) {
         Thread.sleep(200);
       }

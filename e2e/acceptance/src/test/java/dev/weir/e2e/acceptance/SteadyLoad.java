@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Calls that begin at a steady rate, however long each takes, as those of many people do. */
+/** An open-loop load generator: calls start at a fixed rate regardless of how long each takes. */
 final class SteadyLoad implements AutoCloseable {
   private final Call call;
   private final long periodNanos;
@@ -18,13 +18,13 @@ final class SteadyLoad implements AutoCloseable {
   private final Thread clock;
   private volatile boolean over;
 
-  /** What is done; throws when it is not answered rightly. */
+  /** One call, which throws if the response is wrong. */
   @FunctionalInterface
   interface Call {
     void make(int number) throws Exception;
   }
 
-  /** So many each second, from now on. */
+  /** Starts the given number of calls per second. */
   SteadyLoad(int perSecond, Call call) {
     this.call = call;
     this.periodNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
@@ -49,12 +49,12 @@ final class SteadyLoad implements AutoCloseable {
       call.make(number);
     } catch (Exception | AssertionError e) {
       failures.add(
-          "number %d, from %.1f s to %.1f s: %s"
+          "call %d, from %.1f s to %.1f s: %s"
               .formatted(number, from, seconds(), e.toString().replace('\n', ' ')));
     }
   }
 
-  /** Seconds since its begin. */
+  /** Returns the seconds elapsed since the load started. */
   private double seconds() {
     return (System.nanoTime() - begun) / 1e9;
   }
@@ -63,12 +63,12 @@ final class SteadyLoad implements AutoCloseable {
     return made.get();
   }
 
-  /** What happened to those that were not answered rightly; complete when this is closed. */
+  /** Describes the failed calls. The list is complete only after closing. */
   List<String> failures() {
     return List.copyOf(failures);
   }
 
-  /** Begins no more, and waits until those that have begun have ended. */
+  /** Stops starting calls and waits for those in progress. */
   @Override
   public void close() throws InterruptedException {
     over = true;

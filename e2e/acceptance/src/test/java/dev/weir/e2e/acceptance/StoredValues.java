@@ -8,7 +8,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Writes store the values that were sent, or report the difference. */
+/**
+ * The acceptance step that checks that writes store the values that were sent, or report the
+ * difference.
+ */
 final class StoredValues {
   private static final int CLIENTS = 6;
 

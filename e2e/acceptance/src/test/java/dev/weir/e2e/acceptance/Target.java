@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 
-/**
- * An installation of Weir that the acceptance suite runs against, through public interfaces only.
- */
+/** A Weir installation that the acceptance suite runs against, through public interfaces only. */
 interface Target extends AutoCloseable {
   /** The name of the Warehouse in {@code suite/warehouse.yaml}. */
   String WAREHOUSE = "shop";
@@ -16,25 +14,25 @@ interface Target extends AutoCloseable {
   /** Applies the resources of a file and waits until they are ready. */
   void apply(Path file) throws Exception;
 
-  /** A resource with its status, as JSON. */
+  /** Returns a resource and its status as JSON. */
   JsonNode get(String kind, String name) throws IOException;
 
-  /** The CLI, as the administrator: {@code weir} or {@code kubectl weir}. */
+  /** Returns the CLI, authenticated as the administrator: {@code weir} or {@code kubectl weir}. */
   Command cli();
 
-  /** The base URL of REST and the web app. */
+  /** Returns the base URL of the REST API and the web UI. */
   URI web();
 
-  /** The base URL of the server with Iceberg REST. */
+  /** Returns the base URL of the server that provides Iceberg REST. */
   URI catalog();
 
-  /** The loopback port of Flight SQL. */
+  /** Returns the loopback port of Flight SQL. */
   int flightPort();
 
   /** Restarts the gateway and the metadata DB, and waits until Weir is ready. */
   void restart() throws Exception;
 
-  /** Logs and events that help to explain a failure. */
+  /** Returns logs and events that help to diagnose a failure. */
   String diagnostics() throws IOException;
 
   @Override

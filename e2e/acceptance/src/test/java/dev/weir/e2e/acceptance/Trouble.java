@@ -11,14 +11,14 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a person would look at when something does not become ready. */
+/** Collects pod states and logs to diagnose why a resource does not become ready. */
 final class Trouble {
   private static final int LINES = 30;
 
   private Trouble() {}
 
   static String of(KubernetesClient client, String namespace) {
-    StringBuilder text = new StringBuilder("not ready in time\n");
+    StringBuilder text = new StringBuilder("timed out waiting for readiness\n");
     client
         .resources(Warehouse.class)
         .inNamespace(namespace)
@@ -61,7 +61,7 @@ final class Trouble {
             pod.getSpec().getNodeName(),
             pod.getStatus().getPhase(),
             containers,
-            restarted ? log(client.pods().resource(pod).terminated()) + "== started again\n" : "",
+            restarted ? log(client.pods().resource(pod).terminated()) + "== restarted\n" : "",
             log(client.pods().resource(pod)));
   }
 

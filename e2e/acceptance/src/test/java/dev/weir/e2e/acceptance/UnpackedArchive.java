@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The release archive of this build, unpacked as the README describes. Built once for each JVM. */
+/** The release archive of this build, unpacked as the README describes. Built once per JVM. */
 final class UnpackedArchive {
   private static final Path CLONE = Path.of(System.getProperty("weir.root"));
   private static final Pattern UNPACK = Pattern.compile("```sh archive\n(.*?)```", Pattern.DOTALL);
@@ -20,7 +20,7 @@ final class UnpackedArchive {
 
   private UnpackedArchive() {}
 
-  /** The folder with the launchers {@code weir} and {@code kubectl-weir}. */
+  /** Returns the directory that contains the {@code weir} and {@code kubectl-weir} launchers. */
   static synchronized Path folder() throws IOException {
     if (folder == null) {
       Path parent = Path.of("target", "unpacked archive").toAbsolutePath();

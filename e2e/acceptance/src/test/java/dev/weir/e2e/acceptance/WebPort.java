@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 
-/** A REST client with one token. */
+/** A REST client that authenticates with one token. */
 final class WebPort implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String QUERIES = "/api/v1/queries";
@@ -35,12 +35,12 @@ final class WebPort implements AutoCloseable {
     this.token = token;
   }
 
-  /** A client of a server that is reachable already. */
+  /** Creates a client for a server that is already reachable. */
   static WebPort at(URI base, String token) {
     return new WebPort(base, () -> {}, token);
   }
 
-  /** Of a Warehouse that is ready, as its administrator. */
+  /** Connects to a ready Warehouse as its administrator. */
   static WebPort open(KubernetesClient client, String namespace, String warehouse) {
     Pod pod =
         client
@@ -67,30 +67,30 @@ final class WebPort implements AutoCloseable {
         adminToken(client, namespace, warehouse));
   }
 
-  /** What the administrator of a Warehouse shows. */
+  /** Reads the administrator token of a Warehouse. */
   static String adminToken(KubernetesClient client, String namespace, String warehouse) {
     Secret admin = client.secrets().inNamespace(namespace).withName(warehouse + "-admin").require();
     return new String(
         Base64.getDecoder().decode(admin.getData().get("token")), StandardCharsets.UTF_8);
   }
 
-  /** Runs a statement to its end; its rows as JSON. */
+  /** Runs a statement to completion and returns its rows as JSON. */
   JsonNode sql(String statement) throws IOException, InterruptedException {
     return rows(submit(statement));
   }
 
-  /** The id of a query that was taken. */
+  /** Submits a statement and returns the query ID. */
   String submit(String statement) throws IOException, InterruptedException {
     String body = JSON.createObjectNode().put("sql", statement).toString();
     return call("POST", QUERIES, body).path("id").asText();
   }
 
-  /** Where a query is. */
+  /** Returns the state of a query. */
   String state(String id) throws IOException, InterruptedException {
     return call("GET", QUERIES + "/" + id, null).path("state").asText();
   }
 
-  /** The rows of a query, waited for. */
+  /** Waits for a query and returns its rows. */
   JsonNode rows(String id) throws IOException, InterruptedException {
     JsonNode query;
     do {
@@ -115,12 +115,12 @@ final class WebPort implements AutoCloseable {
         .build();
   }
 
-  /** The answer's JSON; fails when it is an error. */
+  /** Sends a request and returns the JSON response. Fails on an error status. */
   JsonNode call(String method, String path, String body) throws IOException, InterruptedException {
     return JSON.readTree(successful(method, path, body));
   }
 
-  /** The body of a GET; fails when it is an error. */
+  /** Sends a GET and returns the response body. Fails on an error status. */
   byte[] download(String path) throws IOException, InterruptedException {
     return successful("GET", path, null);
   }
@@ -140,7 +140,7 @@ final class WebPort implements AutoCloseable {
     return response.body();
   }
 
-  /** The response, whatever its status. */
+  /** Sends a request and returns the response regardless of its status. */
   HttpResponse<byte[]> send(String method, String path, String body)
       throws IOException, InterruptedException {
     return http.send(request(method, path, body), HttpResponse.BodyHandlers.ofByteArray());

@@ -1,4 +1,7 @@
-/** Tests of what the build has made: the images on real pods, the archive, and a fresh clone. */
+/**
+ * Acceptance tests of the build's artifacts: the images on real pods, the release archive, and a
+ * fresh clone.
+ */
 @NullMarked
 package dev.weir.e2e.acceptance;
 

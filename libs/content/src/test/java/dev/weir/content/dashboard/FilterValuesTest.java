@@ -48,7 +48,7 @@ class FilterValuesTest {
   }
 
   @Test
-  void shouldLiftTheFilterWhenNothingIsSet() {
+  void shouldNotRestrictWhenNoValueIsSet() {
     for (FilterType type : FilterType.values()) {
       assertThat(FilterValues.restrict(filter(type), new FilterValue(null, null, null))).isEmpty();
       assertThat(FilterValues.restrict(filter(type), new FilterValue(List.of(), null, null)))
@@ -58,7 +58,7 @@ class FilterValuesTest {
 
   @ParameterizedTest
   @CsvSource({"15,15", "'15',15", "' 1.50 ',1.50", "-3e2,-3E+2"})
-  void shouldReadNumbersExactly(String given, String expected) {
+  void shouldParseNumbersExactly(String given, String expected) {
     assertThat(restrict(FilterType.RANGE, given, null))
         .containsExactly(new TableFilter("t", "c", Operator.GE, List.of(new BigDecimal(expected))));
   }
@@ -72,7 +72,7 @@ class FilterValuesTest {
   }
 
   @Test
-  void shouldTakeTimesAsTheyAre() {
+  void shouldUseTimestampBoundsUnchanged() {
     assertThat(restrict(FilterType.DATE_RANGE, "2001-02-28 12:30:00", "2001-02-28T13:00:00Z"))
         .containsExactly(
             new TableFilter("t", "c", Operator.GE, List.of("2001-02-28T12:30")),
@@ -81,19 +81,19 @@ class FilterValuesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "1 OR 1=1", "NaN", "Infinity", "0x10", "1e999999", "1,5"})
-  void shouldRefuseWhatIsNoNumber(String text) {
+  void shouldRejectInvalidNumbers(String text) {
     assertRefused(FilterType.RANGE, new FilterValue(null, text, null));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "x", "2001-13-01", "2001-02-30", "2001-02-28'; --", "2001-02-28T25:00:00"})
-  void shouldRefuseWhatIsNoDay(String text) {
+  void shouldRejectInvalidDates(String text) {
     assertRefused(FilterType.DATE_RANGE, new FilterValue(null, null, text));
   }
 
   @Test
-  void shouldRefuseWhatDoesNotBelongToTheType() {
+  void shouldRejectValuesThatDoNotMatchTheFilterType() {
     assertRefused(FilterType.VALUES, new FilterValue(null, 1, null));
     assertRefused(FilterType.RANGE, new FilterValue(List.of(1), null, null));
     assertRefused(FilterType.RANGE, new FilterValue(null, true, null));
@@ -105,7 +105,7 @@ class FilterValuesTest {
   }
 
   @Test
-  void shouldStartFromTheDefault() {
+  void shouldUseTheDefaultValueInitially() {
     // Given
     Filter filter =
         new Filter(

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RelativeDayTest {
   private static final LocalDate TODAY = LocalDate.of(2025, 3, 31);
 
-  // As in days.ts of the web app, which reads the same words.
+  // Mirrors the web UI's days.ts, which parses the same syntax.
   @ParameterizedTest
   @CsvSource({
     "today, 2025-03-31",
@@ -22,12 +22,12 @@ class RelativeDayTest {
     "month-1d, 2025-02-28",
     "year+1y, 2026-01-01"
   })
-  void shouldMoveWithTheCalendar(String text, LocalDate day) {
+  void shouldResolveRelativeDates(String text, LocalDate day) {
     assertThat(RelativeDay.parse(text, TODAY)).contains(day);
   }
 
   @Test
-  void shouldLeaveOtherTextsAlone() {
+  void shouldIgnoreTextThatIsNotARelativeDate() {
     assertThat(RelativeDay.parse("2025-03-31", TODAY)).isEmpty();
     assertThat(RelativeDay.parse("today-6", TODAY)).isEmpty();
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** HTML has the same pages as PDF, and is cheaper to write and to search. */
+/** Uses HTML, which has the same pages as PDF but is faster to write and search. */
 class DocumentWriterTest {
   private static final DocumentWriter WRITER = new DocumentWriter();
 
@@ -45,7 +45,7 @@ class DocumentWriterTest {
   }
 
   @Test
-  void shouldSplitAWideTableAndCutNoNumber() throws IOException {
+  void shouldSplitAWideTableWithoutTruncatingNumbers() throws IOException {
     List<ResultColumn> columns =
         IntStream.range(0, 30)
             .mapToObj(i -> new ResultColumn("total" + i, "BIGINT", true))
@@ -63,7 +63,7 @@ class DocumentWriterTest {
   }
 
   @Test
-  void shouldContinueALongTableOfADashboardAndReportTheRest() throws IOException {
+  void shouldContinueALongDashboardTableAndReportOmittedRows() throws IOException {
     List<ResultColumn> columns = List.of(new ResultColumn("item", "VARCHAR", true));
     String rows = IntStream.range(0, 80).mapToObj(i -> "[\"i" + i + "\"]").toList().toString();
 
@@ -121,7 +121,7 @@ class DocumentWriterTest {
   }
 
   @Test
-  void shouldShowInstantsInTheZoneOfTheReport() throws IOException {
+  void shouldShowTimestampsInTheReportTimeZone() throws IOException {
     List<ResultColumn> columns = List.of(new ResultColumn("at", "TIMESTAMP WITH TIME ZONE", true));
     String rows = "[[\"2026-01-31T20:15:00Z\"],[null]]";
 

@@ -73,7 +73,7 @@ class ResultFileTest {
   }
 
   @Test
-  void shouldGuardEveryFormulaAndLeaveNegativeNumbers() throws IOException {
+  void shouldEscapeFormulasButNotNegativeNumbers() throws IOException {
     String text =
         csv(
             FileOptions.EXPORT,
@@ -85,7 +85,7 @@ class ResultFileTest {
   }
 
   @Test
-  void shouldWriteCsvOfAReportInItsZoneAndTellEmptyFromNull() throws IOException {
+  void shouldWriteReportCsvInItsTimeZoneAndDistinguishEmptyFromNull() throws IOException {
     String sql = "SELECT '' a, NULL::VARCHAR b, TIMESTAMPTZ '2026-05-31 20:00:00+00' c";
 
     assertThat(csv(KOLKATA, sql)).isEqualTo("\ufeffa,b,c\r\n\"\",,2026-06-01 01:30:00+05:30\r\n");
@@ -95,7 +95,7 @@ class ResultFileTest {
   }
 
   @Test
-  void shouldKeepAsTextWhatExcelWouldChange() throws IOException {
+  void shouldWriteAsTextValuesThatExcelWouldAlter() throws IOException {
     try (ResultFile file = ResultFile.create(KOLKATA)) {
       String sql =
           "SELECT 4111111111111111 a, DATE '1899-12-31' b, 'nan'::DOUBLE c, true d, -1.50 e,"
@@ -150,7 +150,7 @@ class ResultFileTest {
   }
 
   @Test
-  void shouldMarkOrRefuseATextThatNoCellHolds() throws IOException {
+  void shouldTruncateOrRejectAStringThatExceedsTheCellLimit() throws IOException {
     Map<String, RowSource> result = Map.of("rows", rows("SELECT repeat('x', 40000) AS t"));
     try (ResultFile report = ResultFile.create(KOLKATA);
         ResultFile export = ResultFile.create(FileOptions.EXPORT)) {
@@ -166,7 +166,7 @@ class ResultFileTest {
   }
 
   @Test
-  void shouldFailWhenTheRowsBreakOff() throws IOException {
+  void shouldFailWhenTheRowStreamIsAborted() throws IOException {
     RowSource expiring =
         out -> {
           rows("SELECT 1").writeArrow(out);

@@ -57,7 +57,7 @@ class PicturesTest {
   }
 
   @Test
-  void shouldDrawTheSameBytesForTheSameInput() throws IOException {
+  void shouldRenderIdenticalBytesForTheSameInput() throws IOException {
     // When
     String input = DASHBOARD.formatted(false, COLUMNS);
     Page first = PICTURES.draw(input).getFirst();
@@ -70,11 +70,11 @@ class PicturesTest {
     assertThat(PICTURES.pdf(List.of(second), "x")).isEqualTo(PICTURES.pdf(List.of(first), "x"));
     BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
     assertThat(image.getWidth()).isEqualTo(2 * first.width());
-    Files.write(Path.of("target/dashboard.png"), png); // to look at
+    Files.write(Path.of("target/dashboard.png"), png); // for visual inspection
   }
 
   @Test
-  void shouldShowFiguresBarsRowsAndWhatFailed() {
+  void shouldShowValuesBarsRowsAndErrors() {
     // When
     String svg = PICTURES.draw(DASHBOARD.formatted(false, COLUMNS)).getFirst().svg();
 
@@ -86,7 +86,7 @@ class PicturesTest {
   }
 
   @Test
-  void shouldDrawMaps() throws IOException {
+  void shouldRenderMaps() throws IOException {
     // Given
     String columns =
         """
@@ -117,28 +117,28 @@ class PicturesTest {
 
     // Then
     assertThat(page.svg()).doesNotContain("could not be rendered").contains("<path");
-    Files.write(Path.of("target/maps.png"), PICTURES.png(page)); // to look at
+    Files.write(Path.of("target/maps.png"), PICTURES.png(page)); // for visual inspection
   }
 
   @Test
-  void shouldPutALongTableOnSeveralPages() throws IOException {
+  void shouldPaginateALongTable() throws IOException {
     // When
     List<Page> pages = PICTURES.draw(table(100, true));
 
-    // Then every row is on one of them
+    // Then every row is on one of the pages
     String all = pages.stream().map(Page::svg).collect(Collectors.joining());
     assertThat(pages).hasSizeGreaterThan(2);
     assertThat(IntStream.range(0, 100)).allMatch(i -> all.contains(">r" + i + "</text>"));
     try (PDDocument document = Loader.loadPDF(PICTURES.pdf(pages, "Rows"))) {
       assertThat(document.getNumberOfPages()).isEqualTo(pages.size());
       assertThat(document.getDocumentInformation().getTitle()).isEqualTo("Rows");
-      // and can be searched for
+      // and is searchable in the PDF
       assertThat(new PDFTextStripper().getText(document)).contains("Rows", "r0", "r57", "r99");
     }
   }
 
   @Test
-  void shouldPutALongTextOnSeveralPages() {
+  void shouldPaginateALongText() {
     // Given a notebook
     String text =
         IntStream.range(0, 100).mapToObj(i -> "Line" + i).collect(Collectors.joining("\\n\\n"));
@@ -158,9 +158,9 @@ class PicturesTest {
   }
 
   @Test
-  void shouldShowTheRowsOfAChartThatCannotBeDrawn() {
-    // Given one whose encoding is of another shape, as that of a newer version, and one without
-    // rows
+  void shouldFallBackToATableWhenAChartCannotBeRendered() {
+    // Given a chart with an unknown encoding structure, as from a newer version, and a chart
+    // without rows
     String drawing =
         """
         {"title": "Odd", "note": "", "flow": true, "paged": false,
@@ -181,7 +181,7 @@ class PicturesTest {
   }
 
   @Test
-  void shouldSayWhatAPictureLeavesOut() {
+  void shouldReportRowsOmittedFromAnImage() {
     assertThat(PICTURES.draw(table(100, false)))
         .singleElement()
         .satisfies(page -> assertThat(page.svg()).contains("first 50 of ", ">r49</text>"));

@@ -25,7 +25,7 @@ class UnicodeTextTest {
   private static final Pictures PICTURES = new Pictures();
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A bar chart and a table of the labels. */
+  /** Renders a bar chart and a table of the labels. */
   private static List<Page> draw(String title, List<String> labels) throws IOException {
     String rows = JSON.writeValueAsString(labels.stream().map(one -> List.of(one, 1)).toList());
     return PICTURES.draw(
@@ -60,10 +60,10 @@ class UnicodeTextTest {
 
     assertThat(pages.getFirst().svg()).contains(">月報 🎉<", ">🚚 van<");
     assertThat(text(pdf)).contains("月報 🎉").contains(labels.subList(0, 7));
-    Files.write(Path.of("target/scripts.pdf"), pdf); // to look at
+    Files.write(Path.of("target/scripts.pdf"), pdf); // for visual inspection
   }
 
-  /** A missing glyph is the same box for every character, or nothing. */
+  /** Detects missing glyphs, which render as the same box or as nothing for every character. */
   @ParameterizedTest
   @CsvSource({"働, 畑", "한, 글", "😀, 🚀", "ก, ข", "ব, ক", "Ⴀ, ა", "ሀ, ሁ"})
   void shouldRenderDifferentCharactersDifferently(String one, String other) {
