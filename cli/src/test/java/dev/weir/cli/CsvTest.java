@@ -21,7 +21,7 @@ class CsvTest {
         "true | true",
         "[1,2] | '\"[1,2]\"'"
       })
-  void shouldQuoteOnlyWhatNeedsIt(String value, String field) throws Exception {
+  void shouldQuoteOnlyWhenNecessary(String value, String field) throws Exception {
     assertThat(Csv.field(new ObjectMapper().readTree(value))).isEqualTo(field);
   }
 }

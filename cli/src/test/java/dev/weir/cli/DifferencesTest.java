@@ -34,8 +34,7 @@ class DifferencesTest {
 
   @Test
   void shouldPutOldAndNewRowsSideBySide() throws IOException {
-    // Given a row that only has a rounding error, one that differs, one that goes and one that
-    // comes
+    // Given a row with only a rounding error, a changed row, a removed row and an added row
     JsonNode old = json(HOURS.formatted("[[5, 0.30000000000000004], [6, 0.2], [7, 1]]"));
     JsonNode now = json(HOURS.formatted("[[8, 0.4], [6, 0.25], [5, 0.3]]"));
 
@@ -51,11 +50,11 @@ class DifferencesTest {
                7     1           –
             """);
     assertThat(RowsDifference.text(old, old, List.of("hour"), List.of()))
-        .isEqualTo("the same numbers");
+        .isEqualTo("the data is unchanged");
   }
 
   @Test
-  void shouldCompareByPlaceWhereNothingNamesARow() throws IOException {
+  void shouldCompareByPositionWithoutAUniqueKey() throws IOException {
     assertThat(
             RowsDifference.text(
                 json(HOURS.formatted("[[1, 1], [1, 2]]")),
@@ -66,14 +65,14 @@ class DifferencesTest {
   }
 
   @Test
-  void shouldCompareOnlyWhatTheChartShows() throws IOException {
+  void shouldCompareOnlyDisplayedColumns() throws IOException {
     assertThat(
             RowsDifference.text(
                 json(HOURS.formatted("[[1, 1]]")),
                 json(HOURS.formatted("[[1, 2]]")),
                 List.of("hour"),
                 List.of("hour")))
-        .isEqualTo("the same numbers");
+        .isEqualTo("the data is unchanged");
   }
 
   private static JsonNode json(String text) throws IOException {

@@ -14,14 +14,14 @@ class LifetimeTest {
 
   @ParameterizedTest
   @CsvSource({"90s,PT90S", "15m,PT15M", "12h,PT12H", "30d,P30D", "4w,P28D", "0d,PT0S"})
-  void shouldReadTimesAsPeopleWriteThem(String text, Duration expected) {
+  void shouldParseDurations(String text, Duration expected) {
     assertThat(lifetime.convert(text)).isEqualTo(expected);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "30", "d", "-1d", "1.5h", "30 d", "1y", "30D", "1000000000d", "1h30m"})
-  void shouldSayHowToWriteOne(String text) {
+  void shouldExplainTheFormatOfAnInvalidDuration(String text) {
     assertThatThrownBy(() -> lifetime.convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessageContaining("'" + text + "'")

@@ -23,12 +23,12 @@ class SuggestionsTest {
           sql --url http://h:1 x        | ./weir audit ls shows it     | ./weir audit ls --url http://h:1 shows it
           sql --data /d x               | See ./weir test              | See ./weir test
           """)
-  void shouldLeadToTheSameWeir(String ran, String text, String printed) {
+  void shouldTargetTheSameServer(String ran, String text, String printed) {
     assertThat(Suggestions.adapt(text, parsed(ran.split(" ", -1)))).isEqualTo(printed);
   }
 
   @Test
-  void shouldQuoteWhatAShellWouldSplit() {
+  void shouldQuoteArgumentsForTheShell() {
     assertThat(Suggestions.adapt("./weir down", parsed("up", "--data", "Ada's data")))
         .isEqualTo("./weir down --data 'Ada'\\''s data'");
   }

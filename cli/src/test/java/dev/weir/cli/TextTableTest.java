@@ -37,7 +37,7 @@ class TextTableTest {
   }
 
   @Test
-  void shouldKeepOneRowOnOneLineWhateverTheValue() throws Exception {
+  void shouldKeepEachRowOnOneLine() throws Exception {
     String text =
         TextTable.render(
             json.readTree(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class UniqueNamesTest {
 
   @Test
-  void shouldNumberNamesThatComeAgain() {
+  void shouldNumberDuplicateNames() {
     assertThat(names("id", "name")).containsExactly("id", "name");
     assertThat(names("id", "id", "id")).containsExactly("id", "id_1", "id_2");
     assertThat(names("id", "id", "id_1")).containsExactly("id", "id_2", "id_1");
@@ -24,7 +24,7 @@ class UniqueNamesTest {
   }
 
   @Test
-  void shouldKeepTheDigitsOfTheServer() throws Exception {
+  void shouldPreserveNumbersAsTheServerWroteThem() throws Exception {
     String row = "[12345678.9,3.0,100000000000000000000.0,0.00012]";
     assertThat(ApiClient.JSON.readTree(row).toString()).isEqualTo(row);
     assertThat(Csv.field(ApiClient.JSON.readTree("12345678.9"))).isEqualTo("12345678.9");

@@ -19,37 +19,37 @@ class WeirCliTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"up", "sql", "audit", "audit ls"})
-  void shouldTellHowACommandIsUsed(String command) {
+  void shouldPrintTheUsageOfACommand(String command) {
     Run run = run((command + " --help").split(" ", -1));
 
     assertThat(run.code()).isZero();
-    assertThat(run.out()).contains("weir " + command).contains("Tell how this is used.");
+    assertThat(run.out()).contains("weir " + command).contains("Show this help and exit.");
   }
 
   @Test
-  void shouldNameTheHelpThatThereIs() {
+  void shouldPointToHelpAfterAUsageError() {
     Run run = run("audit", "ls", "--limit", "0");
 
     assertThat(run.code()).isEqualTo(2);
     assertThat(run.err())
-        .contains("--limit is a number from 1.")
+        .contains("--limit must be at least 1.")
         .contains("See: ./weir audit ls --help");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"-- five\nSELECT 5", "--five\nSELECT 5", "-- five"})
-  void shouldTakeACommentForAStatement(String statement) {
-    // Nothing runs there, which is found out after the arguments were understood.
+  void shouldAcceptAStatementThatStartsWithAComment(String statement) {
+    // No server is running, which is detected only after the arguments were parsed.
     Run run = run("sql", "--data", folder.toString(), statement, "--format", "csv");
 
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.err())
-        .contains("No Weir runs on the data folder")
+        .contains("Weir is not running on the data directory")
         .contains("./weir up --data " + folder);
   }
 
   @Test
-  void shouldRefuseAnOptionThatThereIsNot() {
+  void shouldRejectAnUnknownOption() {
     Run run = run("sql", "--fromat", "csv", "SELECT 5");
 
     assertThat(run.code()).isEqualTo(2);
@@ -57,7 +57,7 @@ class WeirCliTest {
   }
 
   @Test
-  void shouldLeaveAProcessAloneThatHasTheNumberOfOneThatWasKilled() throws Exception {
+  void shouldNotKillAProcessThatReusesTheServerPid() throws Exception {
     DataFolder data = DataFolder.at(folder.resolve("data"));
     data.prepare();
     FolderLock.take(data).close();
@@ -68,7 +68,7 @@ class WeirCliTest {
       Run run = run("down", "--data", data.root().toString());
 
       assertThat(run.code()).isZero();
-      assertThat(run.out()).contains("Nothing runs on");
+      assertThat(run.out()).contains("Weir is not running on");
       assertThat(other.isAlive()).isTrue();
     } finally {
       other.destroyForcibly();

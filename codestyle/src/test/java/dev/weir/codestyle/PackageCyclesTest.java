@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Reads the class files of every module, tests excepted. */
+/** Checks the main class files of every module for package cycles. */
 class PackageCyclesTest {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
   private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");

@@ -22,7 +22,7 @@ class NativeLibrariesTest {
   @TempDir Path folder;
 
   @Test
-  void shouldUnpackTheLibraryOfItsPlatformAndLeaveOutTheOthers() throws Exception {
+  void shouldExtractTheLibraryOfItsPlatformAndStripTheOthers() throws Exception {
     Path jars = Files.createDirectories(folder.resolve("lib/main")).getParent();
     zip(
         jars.resolve("main/duckdb.jar"),
@@ -111,7 +111,7 @@ class NativeLibrariesTest {
     return files;
   }
 
-  /** Files that contain their own names. */
+  /** Writes a jar in which each entry contains its own name. */
   private static void zip(Path jar, String... names) throws IOException {
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
       for (String name : names) {

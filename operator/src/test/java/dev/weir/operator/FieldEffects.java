@@ -18,10 +18,10 @@ public final class FieldEffects {
   private FieldEffects() {}
 
   /**
-   * Fails for a field without effect, and for a field with one that is listed as unimplemented.
+   * Fails if a field has no effect, or has an effect but is listed as unimplemented.
    *
-   * @param baseSpec YAML of the fields that others need in order to have an effect
-   * @param effects everything that the operator derives from a resource, except its status
+   * @param baseSpec YAML with the fields that other fields need in order to have an effect
+   * @param effects returns everything that the operator derives from a resource, except its status
    */
   public static <R extends WeirResource<?, ?>> void assertEveryFieldActs(
       Class<R> type, String baseSpec, Function<R, Object> effects) {

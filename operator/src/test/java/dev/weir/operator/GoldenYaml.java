@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Objects that are built, held against files that a person reads. With {@code -Dweir.update=true}
- * the files are written instead.
+ * Compares built objects with golden YAML files. With {@code -Dweir.update=true}, rewrites the
+ * files instead.
  */
 public final class GoldenYaml {
   private static final Path FOLDER = Path.of("src/test/resources/golden");
 
   private GoldenYaml() {}
 
-  /** The resource in {@code in-NAME.yaml}. */
+  /** Reads the resource in {@code in-NAME.yaml}. */
   public static <T> T in(String folder, String name, Class<T> type) {
     return Serialization.unmarshal(
         read(FOLDER.resolve(folder).resolve("in-" + name + ".yaml")), type);
   }
 
-  /** The objects in {@code out-NAME.yaml}. */
+  /** Reads the objects in {@code out-NAME.yaml}. */
   public static List<HasMetadata> out(String folder, String name) {
     return java.util.Arrays.stream(read(outFile(folder, name)).split("(?m)^---\n"))
         .filter(text -> !text.isBlank())
@@ -34,7 +34,7 @@ public final class GoldenYaml {
         .toList();
   }
 
-  /** Fails when the objects are not those of {@code out-NAME.yaml}. */
+  /** Fails if the objects differ from those in {@code out-NAME.yaml}. */
   public static void check(String folder, String name, List<HasMetadata> objects) {
     String text = objects.stream().map(Serialization::asYaml).collect(Collectors.joining());
     Path file = outFile(folder, name);

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record SchemaLeaf(String path, JsonNode one, JsonNode other) {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-  /** A string field takes the first two that match its pattern. */
+  /** Candidate values. A string field uses the first two that match its pattern. */
   private static final List<String> STRINGS =
       List.of(
           "1",
@@ -36,14 +36,14 @@ public record SchemaLeaf(String path, JsonNode one, JsonNode other) {
           "a@example.com",
           "b@example.com");
 
-  /** Every leaf below the root of a schema. */
+  /** Returns every leaf of a schema. */
   public static List<SchemaLeaf> all(JsonNode schema) {
     List<SchemaLeaf> leaves = new ArrayList<>();
     collect(schema, schema, "", UnaryOperator.identity(), leaves);
     return leaves;
   }
 
-  /** A copy of {@code base} with the fields of {@code document}, which take precedence. */
+  /** Returns a copy of {@code base} with the fields of {@code document}, which take precedence. */
   public static JsonNode merge(JsonNode base, JsonNode document) {
     if (!base.isObject() || !document.isObject()) {
       return document;
@@ -58,7 +58,7 @@ public record SchemaLeaf(String path, JsonNode one, JsonNode other) {
   }
 
   /**
-   * @param embed makes a whole document from a value at {@code path}
+   * @param embed builds a complete document from a value at {@code path}
    */
   private static void collect(
       JsonNode root,

@@ -4,11 +4,11 @@ import dev.weir.operator.config.OperatorConfig;
 import java.time.Duration;
 import java.util.Set;
 
-/** A configuration in which nothing depends on the machine. */
+/** An operator configuration that does not depend on the host. */
 public final class TestingConfig {
   private TestingConfig() {}
 
-  /** Without an election. */
+  /** Returns a configuration without leader election. */
   public static OperatorConfig alone() {
     return new OperatorConfig(
         "registry.example.com/weir",

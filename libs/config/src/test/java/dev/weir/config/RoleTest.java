@@ -33,7 +33,7 @@ class RoleTest {
     "ALL, /api/v1/resources, true",
     "ALL, /iceberg/v1/config, true",
   })
-  void shouldServeTheDoorsOfItsParts(Role role, String path, boolean serves) {
+  void shouldServeTheEndpointsOfItsComponents(Role role, String path, boolean serves) {
     assertThat(role.serves(path)).isEqualTo(serves);
   }
 
@@ -55,19 +55,19 @@ class RoleTest {
     "WEB, false, false",
     "WORKER, false, false",
   })
-  void shouldHaveTheNativeLibrariesOfItsPartsOnly(Role role, boolean meta, boolean sql) {
+  void shouldNeedOnlyTheNativeLibrariesOfItsComponents(Role role, boolean meta, boolean sql) {
     assertThat(role.hasMeta()).isEqualTo(meta);
     assertThat(role.hasSql()).isEqualTo(sql);
   }
 
   @ParameterizedTest
   @EnumSource
-  void shouldBeNamedInAnyCase(Role role) {
+  void shouldParseNamesIgnoringCase(Role role) {
     assertThat(Role.of(role.name().toLowerCase(Locale.ROOT))).isEqualTo(role);
   }
 
   @Test
-  void shouldNameTheRolesThatThereAre() {
+  void shouldListTheValidRolesForAnUnknownName() {
     assertThatThrownBy(() -> Role.of("mta"))
         .isInstanceOfSatisfying(
             WeirException.class,

@@ -44,7 +44,7 @@ class ServerSettingsTest {
   }
 
   @Test
-  void shouldReadWhatTheOperatorSets() throws IOException {
+  void shouldReadTheSettingsThatTheOperatorSets() throws IOException {
     mount(PodEnvironment.DATABASE_CA_FOLDER, PodEnvironment.DATABASE_CA_FILE, "a certificate");
     variables.put(PodEnvironment.DATABASE_URL, "jdbc:postgresql://db/weir");
     variables.put(PodEnvironment.STORAGE_PREFIX, "");
@@ -106,11 +106,11 @@ class ServerSettingsTest {
         .endsWith("a$$b${c}\\,d");
   }
 
-  /** Neither a missing certificate nor an unknown word falls back to plaintext. */
+  /** Neither a missing certificate nor an unknown WEIR_TLS value falls back to plaintext. */
   @Test
   void shouldNotStartWithIncompleteTls() {
     variables.put(PodEnvironment.TLS, PodEnvironment.TLS_REQUIRED);
-    assertInvalid("there is no certificate in " + root.resolve("etc/weir/tls"));
+    assertInvalid("cannot load a TLS certificate from " + root.resolve("etc/weir/tls"));
 
     variables.put(PodEnvironment.TLS, "on");
     assertInvalid("WEIR_TLS is not 'required': on");

@@ -17,8 +17,8 @@ class DataFolderTest {
   @TempDir Path temp;
 
   @Test
-  void shouldMarkANewFolderAndAcceptItAgain() throws Exception {
-    // Secrets are often put there before the first start.
+  void shouldInitializeANewDirectoryAndAcceptItAgain() throws Exception {
+    // Users often add secrets before the first start.
     DataFolder folder = DataFolder.at(temp.resolve("data"));
     Files.createDirectories(folder.root().resolve("secrets/mail"));
 
@@ -29,7 +29,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldRefuseAFolderThatHoldsSomethingElse() throws Exception {
+  void shouldRejectADirectoryWithUnrelatedFiles() throws Exception {
     Files.writeString(temp.resolve("letter.txt"), "dear");
 
     assertThatThrownBy(() -> DataFolder.at(temp).prepare())
@@ -43,7 +43,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldNameBothFormatsWhenAnotherVersionWroteTheFolder() throws Exception {
+  void shouldNameBothFormatsWhenAnotherVersionWroteTheDirectory() throws Exception {
     Files.writeString(temp.resolve("VERSION"), "weir-data 99\n");
 
     assertThatThrownBy(() -> DataFolder.at(temp).prepare())
@@ -52,7 +52,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldRefuseAFolderThatCannotBeWritten() throws Exception {
+  void shouldRejectAnUnwritableDirectory() throws Exception {
     try (TestingDisk disk = TestingDisk.mount(temp.resolve("disk"), 1 << 20)) {
       DataFolder used = DataFolder.at(disk.folder().resolve("used"));
       used.prepare();
@@ -71,7 +71,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldSayWhatToDoWithAFolderOfAnOlderVersion() throws Exception {
+  void shouldGiveAHintForADirectoryOfAnOlderVersion() throws Exception {
     Files.writeString(temp.resolve("VERSION"), "weir-data 0\n");
 
     assertThatThrownBy(() -> DataFolder.at(temp).prepare())
@@ -79,12 +79,12 @@ class DataFolderTest {
             WeirException.class,
             e -> {
               assertThat(e.code()).isEqualTo(ErrorCode.DATA_FOLDER_UNUSABLE);
-              assertThat(e.hint()).contains("older", "export");
+              assertThat(e.hint()).contains("older", "Export");
             });
   }
 
   @Test
-  void shouldRefuseAFileWhereTheFolderShouldBe() throws Exception {
+  void shouldRejectAFileInPlaceOfTheDirectory() throws Exception {
     Path file = Files.writeString(temp.resolve("file"), "");
 
     assertThatThrownBy(() -> DataFolder.at(file).prepare())
@@ -94,7 +94,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldMakeOneTokenThatOnlyItsOwnerCanRead() throws Exception {
+  void shouldCreateOneTokenThatOnlyItsOwnerCanRead() throws Exception {
     DataFolder folder = DataFolder.at(temp.resolve("data"));
     folder.prepare();
 
@@ -110,7 +110,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldNameTheHolderWhenTheFolderIsInUse() throws Exception {
+  void shouldNameTheLockHolderWhenTheDirectoryIsInUse() throws Exception {
     DataFolder folder = DataFolder.at(temp.resolve("data"));
     folder.prepare();
     try (FolderLock held = FolderLock.take(folder)) {
@@ -127,7 +127,7 @@ class DataFolderTest {
   }
 
   @Test
-  void shouldForgetAProcessThatHasDied() throws Exception {
+  void shouldIgnoreTheRecordOfADeadProcess() throws Exception {
     DataFolder folder = DataFolder.at(temp.resolve("data"));
     folder.prepare();
     Process dead = new ProcessBuilder("true").start();

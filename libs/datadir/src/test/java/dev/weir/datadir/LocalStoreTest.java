@@ -19,7 +19,7 @@ class LocalStoreTest {
   @TempDir Path root;
 
   @Test
-  void shouldKeepTablesInTheDataFolder() throws Exception {
+  void shouldStoreTablesInTheDataDirectory() throws Exception {
     try (ObjectStore store =
         LocalStore.open(DataFolder.at(root), ServerSettings.of(Map.of()).bucket())) {
       assertThat(store.locationOf("a")).isEqualTo("file://" + root.resolve("objects/a"));
@@ -27,14 +27,14 @@ class LocalStoreTest {
   }
 
   @Test
-  void shouldNotLeaveTheStoreThatAFolderBeganWith() throws Exception {
+  void shouldRejectAChangeOfTheStorageLocation() throws Exception {
     Files.createDirectories(root.resolve("meta"));
 
     assertThatThrownBy(
             () -> LocalStore.open(DataFolder.at(root), ServerSettings.of(BUCKET).bucket()))
         .isInstanceOf(WeirException.class)
-        .hasMessageContaining("are in the data folder itself")
-        .hasMessageContaining("asks for s3://tables/");
+        .hasMessageContaining("are in the data directory itself")
+        .hasMessageContaining("specifies s3://tables/");
 
     Files.writeString(root.resolve("bucket"), "s3://tables/\n");
     assertThatThrownBy(
@@ -43,7 +43,7 @@ class LocalStoreTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithTheSettings() {
+  void shouldReportInvalidSettings() {
     assertThatThrownBy(
             () ->
                 LocalStore.open(

@@ -38,11 +38,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The door with a client over TLS. */
+/** Tests the admission server with a TLS client. */
 class AdmissionDoorIT {
   private static final String PATH = "/secret";
 
-  /** Longer than a busy machine needs for the largest body. */
+  /** Longer than a busy host needs to transfer the largest body. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final String REVIEW =
@@ -122,7 +122,10 @@ class AdmissionDoorIT {
     return client.send(request, BodyHandlers.ofString()).statusCode();
   }
 
-  /** The status, or 413 when the rest was not even read, as it may be. */
+  /**
+   * Returns the response status, or 413 if the server closed the connection without reading the
+   * whole body.
+   */
   private int statusOfHuge(BodyPublisher body) throws Exception {
     try {
       return status(post(PATH, body));
@@ -144,7 +147,7 @@ class AdmissionDoorIT {
   }
 
   @Test
-  void shouldAnswerWhoeverKnowsThePath() throws Exception {
+  void shouldRespondOnTheSecretPath() throws Exception {
     // When
     HttpResponse<String> answer =
         client.send(post(PATH, BodyPublishers.ofString(REVIEW)), BodyHandlers.ofString());
@@ -161,17 +164,19 @@ class AdmissionDoorIT {
     assertThat(status(post(PATH, BodyPublishers.ofString("{}")))).isEqualTo(400);
   }
 
-  /** Many, because a connection hung once in about a thousand when the body had not been read. */
+  /**
+   * Sends many requests, because about one connection in a thousand hangs if the body is not read.
+   */
   @Test
   @Tag("long")
-  void shouldRefuseAgainAndAgainOnAConnectionThatStays() throws Exception {
+  void shouldRejectManyRequestsOnAPersistentConnection() throws Exception {
     for (int i = 0; i < 2_000; i++) {
       assertThat(status(post("/", BodyPublishers.ofString(REVIEW)))).isEqualTo(404);
     }
   }
 
   @Test
-  void shouldReadNoMoreThanAResourceNeeds() throws Exception {
+  void shouldRejectOversizedBodies() throws Exception {
     byte[] huge = padded(AdmissionDoor.BODY_BYTES_MAX + 1).getBytes();
 
     assertThat(statusOfHuge(BodyPublishers.ofByteArray(huge))).isEqualTo(413);
@@ -183,8 +188,8 @@ class AdmissionDoorIT {
   }
 
   @Test
-  void shouldTakeNoMoreAtOnceThanThereIsMemoryFor() throws Exception {
-    // Given as many as there may be, in work
+  void shouldLimitTheMemoryOfConcurrentRequests() throws Exception {
+    // Given the maximum number of requests in progress
     waiting = true;
     int most = AdmissionDoor.ALL_BYTES_MAX / AdmissionDoor.BODY_BYTES_MAX;
     String large = padded(AdmissionDoor.BODY_BYTES_MAX);
@@ -209,8 +214,8 @@ class AdmissionDoorIT {
   }
 
   @Test
-  void shouldShowAnotherCertificateWithoutARestart() throws Exception {
-    // Given a connection that stays
+  void shouldServeANewCertificateWithoutARestart() throws Exception {
+    // Given a persistent connection
     BigInteger first = shownTo(client);
 
     // When

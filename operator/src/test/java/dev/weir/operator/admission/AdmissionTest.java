@@ -27,7 +27,7 @@ class AdmissionTest {
 
   private final CollectorRegistry registry = new CollectorRegistry();
 
-  /** With single quotes. */
+  /** Builds a review from JSON written with single quotes. */
   private static JsonNode review(String request) {
     try {
       return JSON.readTree(
@@ -64,7 +64,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldRefuseInTheWordsOfTheCheck() {
+  void shouldDenyWithTheMessageOfTheCheck() {
     JsonNode answer =
         answer(request -> Verdict.refused("chart late\nno"), request(DASHBOARD, "null", ""));
 
@@ -77,7 +77,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldLetPassWhatTakesTooLongAndGiveItUp() throws Exception {
+  void shouldAdmitAndCancelACheckThatTimesOut() throws Exception {
     // Given
     CountDownLatch never = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
@@ -97,18 +97,18 @@ class AdmissionTest {
 
     // Then
     assertThat(answer.path("allowed").asBoolean()).isTrue();
-    assertThat(answer.at("/warnings/0").asText()).contains("not checked now", "longer than");
+    assertThat(answer.at("/warnings/0").asText()).contains("not validated yet", "timed out after");
     assertThat(count("Dashboard", "unchecked")).isEqualTo(1);
     interrupted.await();
   }
 
   @Test
-  void shouldLetPassWhatCannotBeChecked() {
+  void shouldAdmitAResourceThatCannotBeValidated() {
     // When
     JsonNode known =
         answer(
             request -> {
-              throw new WeirException(ErrorCode.UNAVAILABLE, "web does not answer", "wait");
+              throw new WeirException(ErrorCode.UNAVAILABLE, "web is unavailable", "wait");
             },
             request(DASHBOARD, "null", ""));
     registry.clear();
@@ -121,7 +121,7 @@ class AdmissionTest {
 
     // Then
     assertThat(known.path("allowed").asBoolean()).isTrue();
-    assertThat(known.at("/warnings/0").asText()).endsWith("web does not answer; wait");
+    assertThat(known.at("/warnings/0").asText()).endsWith("web is unavailable; wait");
     assertThat(defect.path("allowed").asBoolean()).isTrue();
     assertThat(defect.at("/warnings/0").asText())
         .contains("IllegalStateException")
@@ -142,7 +142,7 @@ class AdmissionTest {
 
   @ParameterizedTest
   @MethodSource("othersThanSpecifications")
-  void shouldAskNobodyAbout(String what, String object, String old, String more) {
+  void shouldSkipValidationWithoutASpecChange(String what, String object, String old, String more) {
     AtomicBoolean asked = new AtomicBoolean();
 
     JsonNode answer =
@@ -158,7 +158,7 @@ class AdmissionTest {
   }
 
   @Test
-  void shouldCountKindsThatAreNotItsOwnAsOne() {
+  void shouldCountUnknownKindsUnderOneLabel() {
     AdmissionRequest other =
         AdmissionRequest.of(
                 review("{'uid':'u','kind':{'group':'apps','kind':'Dashboard'},'object':{}}"))
@@ -176,12 +176,12 @@ class AdmissionTest {
         "{'apiVersion':'admission.k8s.io/v1','kind':'AdmissionReview','request':{}}",
         "[]"
       })
-  void shouldReadNothingElse(String review) throws Exception {
+  void shouldIgnoreMalformedReviews(String review) throws Exception {
     assertThat(AdmissionRequest.of(JSON.readTree(review.replace('\'', '"')))).isEmpty();
   }
 
   @Test
-  void shouldWarnInOneLineOfAnHonestLength() {
+  void shouldFlattenAndTruncateWarnings() {
     String face = "\uD83D\uDE00";
     String warning =
         AdmissionAnswer.of("u", Verdict.unchecked("one\n  two\r\nthree\t" + face.repeat(200)))

@@ -27,9 +27,11 @@ class WebhookKeysTest {
     assertThat(fresh.next(HOSTS, START.plus(Duration.ofDays(61)))).isNotSameAs(fresh);
   }
 
-  /** Six years, looked at twice a day by somebody who was told of the authorities before. */
+  /**
+   * Simulates six years of twice-daily checks by a client that has the previously published CAs.
+   */
   @Test
-  void shouldNeverShowWhatWasNotTrustedBefore() {
+  void shouldNeverServeACertificateBeforeItsCaIsPublished() {
     // Given
     WebhookKeys keys = fresh;
     int authorities = 0;
@@ -58,7 +60,7 @@ class WebhookKeysTest {
   }
 
   @Test
-  void shouldWorkAgainAtOnceAfterALongAbsence() {
+  void shouldRecoverImmediatelyAfterALongOutage() {
     Instant late = START.plus(Duration.ofDays(1_000));
 
     WebhookKeys next = fresh.next(HOSTS, late);
@@ -69,7 +71,7 @@ class WebhookKeysTest {
   }
 
   @Test
-  void shouldFollowTheNamesOfTheDoor() throws Exception {
+  void shouldReissueWhenTheHostNamesChange() throws Exception {
     WebhookKeys next = fresh.next(Set.of("weir-operator.other.svc"), START);
 
     assertThat(next.serving().certificate().getSubjectAlternativeNames())
@@ -79,7 +81,7 @@ class WebhookKeysTest {
   }
 
   @Test
-  void shouldBeReadAsItWasKept() {
+  void shouldRoundTripThroughSecretData() {
     // When
     WebhookKeys read = WebhookKeys.read(fresh.toData()).orElseThrow();
 
@@ -95,7 +97,7 @@ class WebhookKeysTest {
   }
 
   @Test
-  void shouldTakeNothingThatSomebodyHasBroken() {
+  void shouldRejectMalformedSecretData() {
     assertThat(WebhookKeys.read(null)).isEmpty();
     assertThat(WebhookKeys.read(Map.of())).isEmpty();
     for (String name : fresh.toData().keySet()) {

@@ -29,7 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Certificates of the webhook come, go and are agreed on while a real API server asks. */
+/**
+ * Tests the rotation and sharing of webhook certificates while a real API server calls the webhook.
+ */
 class WebhookRotationIT {
   private static final Duration PERIOD = Duration.ofSeconds(2);
   private static final Duration API_SERVER_WAITS = Duration.ofSeconds(5);
@@ -50,13 +52,16 @@ class WebhookRotationIT {
         .orElseThrow();
   }
 
-  /** Whether nobody was asked, other than because the machine is so slow that it took too long. */
+  /**
+   * Returns whether the API server bypassed the webhook for a reason other than a timeout on a slow
+   * host.
+   */
   private boolean isPassed() {
     long begun = System.nanoTime();
     return !isRefused() && System.nanoTime() - begun < API_SERVER_WAITS.toNanos();
   }
 
-  /** Whether the API server asked, and was answered. */
+  /** Returns whether the API server called the webhook and got its denial. */
   private boolean isRefused() {
     Notebook notebook =
         Serialization.unmarshal(
@@ -76,8 +81,8 @@ class WebhookRotationIT {
   }
 
   @Test
-  void shouldRenewEverythingWhileTheApiServerAsks() throws Exception {
-    // Given an authority that is old and a certificate that is not new
+  void shouldRotateTheCaAndCertificateWithoutInterruption() throws Exception {
+    // Given an old CA and a certificate that is not new
     Instant now = Instant.now();
     WebhookSecret secret = new WebhookSecret(client, namespace);
     secret.agree(HOSTS, now.minus(Duration.ofDays(500)));
@@ -106,7 +111,7 @@ class WebhookRotationIT {
                     }
                   });
       try {
-        // When it is time for another authority
+        // When the CA is due for rotation
         clock.set(now.minus(Duration.ofMinutes(20)));
         Eventually.holds(() -> assertThat(stored().bundle()).isNotEqualTo(first.bundle()));
         WebhookKeys second = stored();
@@ -115,16 +120,16 @@ class WebhookRotationIT {
                 assertThat(api.stored().getWebhooks().getFirst().getClientConfig().getCaBundle())
                     .isEqualTo(second.bundle()));
 
-        // Then the old one is still trusted, and still shown
+        // Then the old CA is still trusted, and its certificate is still served
         assertThat(second.trust().former())
             .containsExactly(first.trust().authority().self().certificate());
         assertThat(second.serving()).isEqualTo(first.serving());
 
-        // When that is known everywhere
+        // When the new CA has propagated
         clock.set(now);
         Eventually.holds(() -> assertThat(stored().serving()).isNotEqualTo(first.serving()));
 
-        // Then it signs, and nobody was turned away
+        // Then the new CA signs the certificate, and no call failed
         assertThat(stored().bundle()).isEqualTo(second.bundle());
         stored()
             .serving()
@@ -142,8 +147,8 @@ class WebhookRotationIT {
   }
 
   @Test
-  void shouldAgreeWithOtherOperators() throws Exception {
-    // When several begin at once
+  void shouldShareKeysWithOtherOperators() throws Exception {
+    // When several operators start concurrently
     List<Callable<WebhookKeys>> operators = new ArrayList<>();
     Instant now = Instant.now();
     for (int i = 0; i < 6; i++) {
@@ -155,7 +160,7 @@ class WebhookRotationIT {
       // Then
       assertThat(fresh).extracting(WebhookKeys::toData).containsOnly(stored().toData());
 
-      // When somebody breaks it, and they renew at once
+      // When the Secret is corrupted and the operators renew it concurrently
       client
           .resource(
               new SecretBuilder(

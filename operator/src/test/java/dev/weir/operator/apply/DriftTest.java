@@ -43,7 +43,10 @@ class DriftTest {
         .build();
   }
 
-  /** As an API server writes it: with defaults, canonical amounts, and without what is empty. */
+  /**
+   * Returns the Deployment as an API server stores it: with defaults and canonical quantities, and
+   * without empty values.
+   */
   private static Deployment live() {
     Deployment live = wanted();
     live.getMetadata().setResourceVersion("7");
@@ -67,12 +70,12 @@ class DriftTest {
   }
 
   @Test
-  void shouldNotTakeDefaultsForDrift() {
+  void shouldNotTreatDefaultsAsDrift() {
     assertThat(driftsAfter(live -> {})).isFalse();
   }
 
   @Test
-  void shouldSeeEveryKindOfChange() {
+  void shouldDetectEveryKindOfChange() {
     assertThat(driftsAfter(live -> live.getSpec().setReplicas(3))).isTrue();
     assertThat(driftsAfter(live -> live.getMetadata().getLabels().clear())).isTrue();
     assertThat(driftsAfter(live -> container(live).getEnv().add(new EnvVar("X", "1", null))))
@@ -85,7 +88,7 @@ class DriftTest {
   }
 
   @Test
-  void shouldHashAlikeWhateverTheOrderOfLabels() {
+  void shouldHashIndependentlyOfLabelOrder() {
     Deployment one = wanted();
     one.getMetadata().getLabels().put("y", "2");
     Deployment other = wanted();

@@ -52,7 +52,7 @@ class RolloutTest {
   }
 
   @Test
-  void shouldNotBelieveAStatusAboutAnOlderSpecification() {
+  void shouldIgnoreAStatusOfAnOlderGeneration() {
     Rollout rollout = Rollout.of(deployment(1, 2, 2, 2));
 
     assertThat(rollout.updated()).isFalse();
@@ -60,7 +60,7 @@ class RolloutTest {
   }
 
   @Test
-  void shouldWaitForOldPodsToGo() {
+  void shouldWaitForOldPodsToTerminate() {
     assertThat(Rollout.of(deployment(2, 3, 2, 3)).complete()).isFalse();
     assertThat(Rollout.of(deployment(2, 3, 2, 3)).updated()).isFalse();
     assertThat(Rollout.of(set("a", "b", 3, 3)).updated()).isFalse();
@@ -68,7 +68,7 @@ class RolloutTest {
   }
 
   @Test
-  void shouldTellMissingPodsFromOldOnes() {
+  void shouldDistinguishMissingPodsFromOutdatedOnes() {
     Rollout rollout = Rollout.of(set("a", "a", 3, 2));
 
     assertThat(rollout.updated()).isTrue();

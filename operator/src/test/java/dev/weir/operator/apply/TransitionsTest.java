@@ -32,7 +32,7 @@ class TransitionsTest {
   }
 
   @Test
-  void shouldTellOnceThatAnUpgradeBegins() {
+  void shouldReportTheStartOfAnUpgradeOnce() {
     List<Condition> rolling =
         conditions(Reason.ROLLING_UPDATE, false, Reason.ROLLING_UPDATE, true, "meta 0 of 1 ready");
 
@@ -42,7 +42,7 @@ class TransitionsTest {
   }
 
   @Test
-  void shouldNotTellHowFarItIs() {
+  void shouldNotReportProgressUpdates() {
     List<Condition> first =
         conditions(Reason.ROLLING_UPDATE, false, Reason.ROLLING_UPDATE, true, "meta 0 of 1 ready");
     List<Condition> then =
@@ -52,7 +52,7 @@ class TransitionsTest {
   }
 
   @Test
-  void shouldTellThatItIsPausedWhileItStaysReady() {
+  void shouldReportAPauseWhileTheResourceStaysReady() {
     List<Condition> paused =
         conditions(Reason.AS_SPECIFIED, true, Reason.PAUSED, false, "annotation is set");
 
@@ -62,7 +62,7 @@ class TransitionsTest {
   }
 
   @Test
-  void shouldTellTheFirstStatus() {
+  void shouldReportTheFirstStatus() {
     assertThat(Transitions.told(List.of(), SETTLED))
         .extracting(Condition::message)
         .containsExactly("at http://weir");

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every object of a ComputeCluster is the one in the golden file. */
+/** Compares the objects of a ComputeCluster with golden files. */
 class ComputeObjectsTest {
   private static final String FOLDER = "computecluster";
 
@@ -27,7 +27,7 @@ class ComputeObjectsTest {
                 cluster, warehouse, TestingConfig.alone(), replicas(cluster.getSpec()))));
   }
 
-  /** Where Weir decides it has decided for one. */
+  /** Returns the replica count, assuming that the autoscaler chose one node. */
   private static int replicas(ComputeClusterSpec spec) {
     if (spec.suspend()) {
       return 0;

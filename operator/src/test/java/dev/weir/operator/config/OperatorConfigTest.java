@@ -28,7 +28,7 @@ class OperatorConfigTest {
           "WEIR_POD", "p");
 
   @Test
-  void shouldHaveDefaultsForEverythingElse() {
+  void shouldUseDefaultsForOptionalSettings() {
     OperatorConfig config = OperatorConfig.of(LEAST);
 
     assertThat(config.minioImage()).isEqualTo(OperatorConfig.MINIO_IMAGE_DEFAULT);
@@ -76,7 +76,7 @@ class OperatorConfigTest {
   }
 
   @Test
-  void shouldListEverythingThatIsMissing() {
+  void shouldListAllMissingVariables() {
     assertThatThrownBy(() -> OperatorConfig.of(Map.of("WEIR_POD", " ")))
         .isInstanceOfSatisfying(
             WeirException.class,
@@ -89,7 +89,7 @@ class OperatorConfigTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "soon", "-1", "86401"})
-  void shouldRefuseAWindowThatIsNone(String seconds) {
+  void shouldRejectAnInvalidScaleDownWindow(String seconds) {
     Map<String, String> environment =
         Map.of(
             "WEIR_IMAGE_REPOSITORY",
@@ -104,18 +104,18 @@ class OperatorConfigTest {
             seconds);
     assertThatThrownBy(() -> OperatorConfig.of(environment))
         .isInstanceOf(WeirException.class)
-        .hasMessageContaining("WEIR_SCALE_DOWN_SECONDS is \"" + seconds + "\"");
+        .hasMessageContaining("WEIR_SCALE_DOWN_SECONDS has an invalid value \"" + seconds + "\"");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"registry.example.com", "ftp://registry.example.com", "https://", "h t"})
-  void shouldRefuseARegistryWithoutAnAddress(String address) {
+  void shouldRejectAnInvalidRegistryUrl(String address) {
     Map<String, String> environment = new HashMap<>(LEAST);
     environment.put("WEIR_NPM_REGISTRY", address);
 
     assertThatThrownBy(() -> OperatorConfig.of(environment))
         .isInstanceOf(WeirException.class)
-        .hasMessageContaining("WEIR_NPM_REGISTRY is \"" + address + "\"");
+        .hasMessageContaining("WEIR_NPM_REGISTRY has an invalid value \"" + address + "\"");
   }
 
   @ParameterizedTest
@@ -127,7 +127,7 @@ class OperatorConfigTest {
     "WEIR_WEBHOOK_URL, 192.0.2.7",
     "WEIR_WEBHOOK_URL, 'https://a b'"
   })
-  void shouldRefuseAWebhookThatNobodyCanReach(String name, String value) {
+  void shouldRejectAnInvalidWebhookAddress(String name, String value) {
     Map<String, String> environment = new HashMap<>(LEAST);
     environment.put("WEIR_WEBHOOK_PORT", "7443");
     assertThat(OperatorConfig.of(environment).webhook())
@@ -136,7 +136,7 @@ class OperatorConfigTest {
 
     assertThatThrownBy(() -> OperatorConfig.of(environment))
         .isInstanceOf(WeirException.class)
-        .hasMessageContaining(name + " is \"" + value + "\"");
+        .hasMessageContaining(name + " has an invalid value \"" + value + "\"");
   }
 
   @Test

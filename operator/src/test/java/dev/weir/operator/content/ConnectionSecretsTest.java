@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 
-/** What gateways and compute nodes get of the Secret that a Connection names. */
+/** Tests which entries of a Connection's Secret reach gateways and compute nodes. */
 class ConnectionSecretsTest {
   private static final Warehouse LAKE =
       Serialization.unmarshal(
@@ -31,7 +31,7 @@ class ConnectionSecretsTest {
           Connection.class);
 
   @Test
-  void shouldHandOverWhatIsNeededAndWhoseItIs() {
+  void shouldCopyOnlyTheNeededKeysAndTheHost() {
     Secret source =
         Serialization.unmarshal(
             """
@@ -53,7 +53,7 @@ class ConnectionSecretsTest {
   }
 
   @Test
-  void shouldHaveNothingWithoutTheSecret() {
+  void shouldHaveNoEntriesWithoutTheSecret() {
     assertThat(ConnectionSecrets.desired(CRM, LAKE, null).getData()).isEmpty();
   }
 }

@@ -12,7 +12,7 @@ class RunDelayTest {
 
   @ParameterizedTest
   @CsvSource({"PT10S, PT15S", "PT0S, PT5S", "-PT1H, PT5S", "PT28S, PT30S", "P30D, PT30S"})
-  void shouldLookWhenTheRunHasEnded(Duration untilRun, Duration delay) {
+  void shouldPollAfterTheExpectedEndOfTheRun(Duration untilRun, Duration delay) {
     Instant now = Instant.parse("2026-01-01T07:00:00Z");
 
     assertThat(RunDelay.after(now.plus(untilRun).toString(), now)).isEqualTo(delay);

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a source-controller does: keeps commits as archives behind HTTP, on loopback, and says in
- * the status of an {@code ExternalArtifact} which is the last.
+ * A stand-in for Flux's source-controller. Serves commits as archives over HTTP on loopback and
+ * publishes the latest in the status of an {@code ExternalArtifact}.
  */
 final class ArtifactSource implements AutoCloseable {
   static final String API_VERSION = "source.toolkit.fluxcd.io/v1";
@@ -37,7 +37,7 @@ final class ArtifactSource implements AutoCloseable {
   private final Path archives;
   private final HttpServer server;
 
-  /** Makes the object, of which nothing is known yet. */
+  /** Creates the {@code ExternalArtifact} without a status. */
   ArtifactSource(KubernetesClient client, String namespace, String name, Path archives) {
     this.client = client;
     this.namespace = namespace;
@@ -63,7 +63,7 @@ final class ArtifactSource implements AutoCloseable {
     server.start();
   }
 
-  /** Publishes the last commit of a repository, whose revision that is. */
+  /** Publishes the latest commit of a repository under the given revision. */
   void publish(GitRepository repository, String revision) throws IOException {
     String file = revision.substring(revision.lastIndexOf(':') + 1) + ".tar.gz";
     Path archive = archives.resolve(file);

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Flux's kustomize-controller as a process beside an API server, and one source of commits that it
- * follows. Kustomizations that name any other source are led to that one.
+ * Runs Flux's kustomize-controller as a local process against an API server, with a single artifact
+ * source. Kustomizations that reference another source are redirected to it.
  */
 public final class Flux implements AutoCloseable {
   private static final String API_VERSION = "kustomize.toolkit.fluxcd.io/v1";
@@ -48,7 +48,7 @@ public final class Flux implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(atExit);
   }
 
-  /** Skips the test where this machine has neither Flux nor what builds it, or no Git. */
+  /** Skips the test if Git is missing, or if Flux is neither cached nor buildable on this host. */
   public static void assumeAvailable() {
     List<String> missing = Preconditions.missingForPrograms("flux", "definitions");
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: no Flux on this machine; it lacks " + missing);
@@ -57,11 +57,11 @@ public final class Flux implements AutoCloseable {
   }
 
   /**
-   * Starts it for one namespace, in which Kustomizations are.
+   * Starts the controller for the Kustomizations in one namespace.
    *
-   * @param client with all rights
-   * @param kubeconfig the same for Flux
-   * @param folder for what it writes
+   * @param client an administrator client
+   * @param kubeconfig an administrator kubeconfig for Flux
+   * @param folder the controller's working directory
    */
   public static Flux start(
       ClusterBinaries binaries,
@@ -97,7 +97,7 @@ public final class Flux implements AutoCloseable {
     return new Flux(client, namespace, source, controller.start());
   }
 
-  /** It watches every kind of source, whichever is used. */
+  /** Selects all Flux CRDs: the controller watches every source kind, even unused ones. */
   private static boolean isOfFlux(Path definition) {
     return definition
         .getFileName()
@@ -115,7 +115,7 @@ public final class Flux implements AutoCloseable {
     return found;
   }
 
-  /** Publishes the last commit of a repository, whose revision that is. */
+  /** Publishes the latest commit of a repository under the given revision. */
   public void publish(GitRepository repository, String revision) throws IOException {
     source.publish(repository, revision);
   }
@@ -123,7 +123,7 @@ public final class Flux implements AutoCloseable {
   /**
    * Applies a Kustomization that follows the source.
    *
-   * @param specification replaces fields of it, so that a test need not wait as long as a person
+   * @param specification overrides spec fields, for example to shorten timeouts
    */
   public void apply(GenericKubernetesResource kustomization, Map<String, Object> specification) {
     GenericKubernetesResource own = Serialization.clone(kustomization);
@@ -134,17 +134,17 @@ public final class Flux implements AutoCloseable {
     var unused = client.resource(own).create();
   }
 
-  /** Waits until everything of a revision is there and healthy. */
+  /** Waits until all objects of a revision are applied and healthy. */
   public Kustomization awaitReady(String name, String revision) {
     return await(name, "ready at " + revision, found -> found.isReadyAt(revision));
   }
 
-  /** Waits until it has given up on a revision for the first time. */
+  /** Waits for the first failed attempt to apply a revision. */
   public Kustomization awaitFailure(String name, String revision) {
     return await(name, "given up on " + revision, found -> found.hasFailedAt(revision));
   }
 
-  /** Waits until that holds. */
+  /** Waits until the Kustomization satisfies the condition. */
   public Kustomization await(String name, String what, Predicate<Kustomization> condition) {
     try {
       return Kustomization.of(
@@ -159,7 +159,7 @@ public final class Flux implements AutoCloseable {
     }
   }
 
-  /** Deletes a Kustomization with all that it brought, and waits until it is gone. */
+  /** Deletes a Kustomization and the objects it applied, and waits until it is gone. */
   public void delete(String name) {
     kustomization(name).delete();
     try {

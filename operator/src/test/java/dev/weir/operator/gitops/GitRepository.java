@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A Git repository with one branch, by Git itself; nobody's own settings are read. */
+/**
+ * A single-branch Git repository, managed with the git executable. Ignores the user's and the
+ * system's Git configuration.
+ */
 public final class GitRepository {
   private static final String BRANCH = "main";
 
@@ -15,26 +18,26 @@ public final class GitRepository {
     this.folder = folder;
   }
 
-  /** A new one in a folder that is empty. */
+  /** Creates a repository in an empty directory. */
   public static GitRepository in(Path folder) {
     GitRepository repository = new GitRepository(folder);
     repository.git("init", "--quiet", "--initial-branch=" + BRANCH);
     return repository;
   }
 
-  /** Puts a text into a file of the work tree. */
+  /** Writes a file in the working tree. */
   public void write(String path, String text) throws IOException {
     Path file = folder.resolve(path);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
   }
 
-  /** Takes a file of the work tree away. */
+  /** Deletes a file from the working tree. */
   public void delete(String path) throws IOException {
     Files.delete(folder.resolve(path));
   }
 
-  /** Commits the work tree as it is; the branch and the commit, as Flux writes a revision. */
+  /** Commits the working tree and returns the branch and commit in Flux's revision format. */
   public String commit(String message) {
     git("add", "--all");
     git("commit", "--quiet", "--message=" + message);

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a Kustomization of Flux says of itself.
+ * The status of a Flux Kustomization.
  *
- * @param name of the object
- * @param lastAppliedRevision the last that became healthy; empty before the first
- * @param lastAttemptedRevision the last that was looked at; empty before the first
- * @param ready the condition that sums it up
+ * @param name the object's name
+ * @param lastAppliedRevision the last revision that became healthy; empty if there is none
+ * @param lastAttemptedRevision the last revision that was attempted; empty if there is none
+ * @param ready the Ready condition
  */
 public record Kustomization(
     String name,
@@ -40,12 +40,12 @@ public record Kustomization(
     return Optional.<String>ofNullable(object.get("status", field)).orElse("");
   }
 
-  /** Whether all of a revision is there and healthy. */
+  /** Returns whether all objects of a revision are applied and healthy. */
   public boolean isReadyAt(String revision) {
     return lastAppliedRevision.equals(revision) && hasStatus(Condition.TRUE);
   }
 
-  /** Whether it has given up on a revision, until it tries again. */
+  /** Returns whether the last attempt to apply a revision failed. */
   public boolean hasFailedAt(String revision) {
     return lastAttemptedRevision.equals(revision) && hasStatus(Condition.FALSE);
   }
@@ -54,12 +54,12 @@ public record Kustomization(
     return ready.filter(condition -> condition.status().equals(status)).isPresent();
   }
 
-  /** Why it is ready or not; empty before it says anything. */
+  /** Returns the reason of the Ready condition, or an empty string if there is none yet. */
   public String reason() {
     return ready.map(Condition::reason).orElse("");
   }
 
-  /** The same for people. */
+  /** Returns the message of the Ready condition. */
   public String message() {
     return ready.map(Condition::message).orElse("");
   }

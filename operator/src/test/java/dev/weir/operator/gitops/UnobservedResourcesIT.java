@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Flux by a real API server where no operator runs: what nobody has looked at is not healthy. In a
- * cluster that is the time between the creation of a resource and its first status.
+ * Runs Flux against a real API server without an operator, to check that a resource without a
+ * status is not considered healthy. In a cluster, this is the state between creation and the first
+ * status.
  */
 @Tag("long") // builds Flux
 class UnobservedResourcesIT {
@@ -65,7 +66,7 @@ class UnobservedResourcesIT {
   }
 
   @Test
-  void shouldNotBeHealthyBeforeTheOperatorHasLooked() throws IOException {
+  void shouldNotBeHealthyBeforeTheFirstReconcile() throws IOException {
     // Given one resource of each kind
     GitRepository repository =
         GitRepository.in(Files.createDirectory(folder.resolve("repository")));
@@ -94,7 +95,7 @@ class UnobservedResourcesIT {
                                 resource.getKind(), namespace, resource.getMetadata().getName())));
   }
 
-  /** The first of each kind. */
+  /** Returns the first example resource of each kind. */
   private static Map<Kind, WeirResource<?, ?>> examples() throws IOException {
     Map<Kind, WeirResource<?, ?>> found = new EnumMap<>(Kind.class);
     try (Stream<Path> files = Files.walk(ROOT.resolve("examples"))) {

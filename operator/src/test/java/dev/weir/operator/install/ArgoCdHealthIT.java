@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What the example's script makes of recorded resources, in the interpreter that Argo CD has. The
- * first line of each says what is expected.
+ * Runs the example health script on recorded resources, in Argo CD's Lua interpreter. The first
+ * line of each file states the expected result.
  */
 class ArgoCdHealthIT {
   private static final Path RECORDED = Path.of("src/test/resources/argocd");
@@ -56,7 +56,7 @@ class ArgoCdHealthIT {
 
   @ParameterizedTest
   @MethodSource("recorded")
-  void shouldTellArgoCdHowItIs(Path file) throws IOException {
+  void shouldReportTheExpectedHealthToArgoCd(Path file) throws IOException {
     String text = Files.readString(file);
     assertThat(text).startsWith(EXPECT);
     Path program =
@@ -90,7 +90,7 @@ class ArgoCdHealthIT {
     return scripts.getFirst();
   }
 
-  /** The value as Lua writes it. */
+  /** Formats a value as a Lua literal. */
   private static String literal(JsonNode value) {
     if (value.isObject()) {
       return value.properties().stream()

@@ -16,8 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Helm itself, with settings of its own in a folder, so that a test neither reads nor changes those
- * of whoever runs it.
+ * Runs Helm with its configuration in a private directory, so that tests neither read nor change
+ * the user's.
  */
 public final class Helm {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
@@ -32,7 +32,7 @@ public final class Helm {
     this.kubeconfig = kubeconfig;
   }
 
-  /** Without a cluster. Where Helm cannot be built, the test is skipped and says why. */
+  /** Returns a Helm without a cluster. Skips the test, with a reason, if Helm is unavailable. */
   public static Helm in(Path folder) {
     List<String> missing = Preconditions.missingForClients();
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: no Helm on this machine; it lacks " + missing);
@@ -42,22 +42,22 @@ public final class Helm {
     return new Helm(binaries.helm(), folder, "/dev/null");
   }
 
-  /** The same, for a cluster. */
+  /** Returns a Helm for the cluster of a kubeconfig. */
   public Helm with(Path otherKubeconfig) {
     return new Helm(program, folder, otherKubeconfig.toString());
   }
 
-  /** The chart in the repository. */
+  /** Returns the path of the chart in the repository. */
   public static String chart() {
     return ROOT.resolve("charts/weir").toString();
   }
 
-  /** Runs it to its end; what it printed, warnings included. */
+  /** Runs Helm to completion and returns its output, including warnings. */
   public String run(String... arguments) {
     return command(arguments).run("run helm " + arguments[0]);
   }
 
-  /** The objects that a chart makes of values, in the order in which Helm would apply them. */
+  /** Renders a chart and returns its objects in the order in which Helm would apply them. */
   public List<HasMetadata> render(String... arguments) throws IOException {
     Path file = Files.createTempFile(folder, "rendered", ".yaml");
     command("template", "weir").and(arguments).writeTo(file, "render the chart");

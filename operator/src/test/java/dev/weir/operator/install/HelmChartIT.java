@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The chart as Helm renders it. */
+/** Tests the rendered Helm chart. */
 class HelmChartIT {
   private static final String VERSION = "0.1.0-SNAPSHOT";
   private static final String[] MONITORING = {
@@ -75,13 +75,13 @@ class HelmChartIT {
         "monitoring.rules.enabled=true,monitoring.dashboards.enabled=true",
         "podAnnotations.a=b,nodeSelector.c=d,tolerations[0].key=spot,image.pullSecrets={mine}"
       })
-  void shouldPassHelmsOwnChecks(String values) {
+  void shouldPassHelmLint(String values) {
     assertThat(helm.run("lint", "--strict", Helm.chart(), "--set=" + values))
         .contains("0 chart(s) failed");
   }
 
   @Test
-  void shouldRenderWhatThePlainManifestHas() throws IOException {
+  void shouldRenderTheSameObjectsAsThePlainManifest() throws IOException {
     assertSame(
         render(),
         new InstallSettings(
@@ -127,7 +127,7 @@ class HelmChartIT {
   }
 
   @Test
-  void shouldLeaveTheWebhookOut() throws IOException {
+  void shouldOmitTheWebhookWhenDisabled() throws IOException {
     assertSame(
         render("--set=webhook.enabled=false"),
         new InstallSettings(
@@ -145,7 +145,10 @@ class HelmChartIT {
             false));
   }
 
-  /** The namespace and the definitions come from elsewhere in the plain manifest or in Helm. */
+  /**
+   * Compares the chart with the plain manifest, ignoring the Namespace and the CRDs, which only one
+   * of them contains.
+   */
   private static void assertSame(List<HasMetadata> rendered, InstallSettings settings) {
     assertThat(
             rendered.stream()
@@ -159,7 +162,7 @@ class HelmChartIT {
   }
 
   @Test
-  void shouldBringTheDefinitionsAndKeepThem() throws IOException {
+  void shouldInstallAndRetainTheCrds() throws IOException {
     List<CustomResourceDefinition> rendered = only(CustomResourceDefinition.class, render());
 
     assertThat(rendered).hasSize(Kind.values().length);
@@ -180,7 +183,7 @@ class HelmChartIT {
   }
 
   @Test
-  void shouldPlaceThePodsAsTheValuesSay() throws IOException {
+  void shouldApplyThePodSchedulingValues() throws IOException {
     Deployment deployment =
         only(
                 Deployment.class,
@@ -204,7 +207,7 @@ class HelmChartIT {
   }
 
   @Test
-  void shouldRenderMonitoringOnlyWhenAsked() throws IOException {
+  void shouldRenderMonitoringOnlyWhenEnabled() throws IOException {
     List<HasMetadata> without = render();
     assertThat(without).noneMatch(GenericKubernetesResource.class::isInstance);
     assertThat(only(ConfigMap.class, without)).isEmpty();
@@ -225,7 +228,7 @@ class HelmChartIT {
   }
 
   @Test
-  void shouldLabelWhatPrometheusSelects() throws IOException {
+  void shouldLabelMonitoringObjectsForPrometheus() throws IOException {
     List<HasMetadata> all =
         render(
             Stream.concat(
@@ -272,7 +275,7 @@ class HelmChartIT {
         .isEqualTo(Map.of("matchNames", List.of("a", "b")));
   }
 
-  /** Each with the value's path and what is expected there. */
+  /** Each error names the value's path and the expected form. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -293,7 +296,7 @@ class HelmChartIT {
         "webhook.failurePolicy=Fail | additional properties 'failurePolicy' not allowed | ",
         "crds.keep=false | additional properties 'keep' not allowed | "
       })
-  void shouldRefuseBadValues(String value, String where, String why) {
+  void shouldRejectInvalidValues(String value, String where, String why) {
     assertThatThrownBy(() -> render("--set=" + value))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("values don't meet the specifications of the schema(s)")

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What is in the repository for an installation is what the code says. */
+/** Checks that the installation files in the repository match the code that generates them. */
 class InstallManifestTest {
   private static final boolean UPDATE = Boolean.getBoolean("weir.update");
   private static final Path MANIFEST = Path.of("src/main/kubernetes/operator.yaml");
@@ -33,7 +33,7 @@ class InstallManifestTest {
   }
 
   @Test
-  void shouldKeepThePlainManifest() throws IOException {
+  void shouldMatchThePlainManifest() throws IOException {
     List<HasMetadata> objects =
         InstallManifest.of(
             new InstallSettings(
@@ -54,7 +54,7 @@ class InstallManifestTest {
   }
 
   @Test
-  void shouldGiveRightsInWatchedNamespacesOnly() {
+  void shouldGrantPermissionsInWatchedNamespacesOnly() {
     List<HasMetadata> objects =
         InstallManifest.of(
             new InstallSettings(
@@ -69,7 +69,7 @@ class InstallManifestTest {
   }
 
   @Test
-  void shouldGiveTheWebhookARightToItsOwnConfigurationOnly() {
+  void shouldGrantTheWebhookAccessToItsOwnConfigurationOnly() {
     List<HasMetadata> objects =
         InstallManifest.of(
             new InstallSettings(
@@ -115,7 +115,7 @@ class InstallManifestTest {
   }
 
   @Test
-  void shouldKeepTheChartsCopyOfTheRules() throws IOException {
+  void shouldMatchTheChartsCopyOfTheRules() throws IOException {
     check(
         CHART.resolve("files/rules.yaml"),
         Serialization.asYaml(
@@ -133,7 +133,7 @@ class InstallManifestTest {
   }
 
   @Test
-  void shouldKeepTheChartsCopyOfTheCustomResourceDefinitions() throws IOException {
+  void shouldMatchTheChartsCopyOfTheCrds() throws IOException {
     for (Kind kind : Kind.values()) {
       String file = kind.plural() + ".weir.dev.yaml";
       check(

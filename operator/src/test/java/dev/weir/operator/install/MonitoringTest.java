@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Alerts and dashboards of the chart use metrics and labels that there are. The reference of
- * metrics is what they are held against; that it is true is tested where the metrics are made.
+ * Checks that the chart's alerts and dashboards use only the metrics and labels in the metrics
+ * reference. The modules that export the metrics test that the reference is accurate.
  */
 class MonitoringTest {
   private static final Path CHART = Path.of("../charts/weir/files");
@@ -33,13 +33,13 @@ class MonitoringTest {
       Pattern.compile("\\| `(\\w+)` \\| (counter|gauge|histogram) \\| ([^|]*) \\|.*");
   private static final Pattern SHOWN = Pattern.compile("\\{\\{\\s*(?:\\$labels\\.)?(\\w+)\\s*}}");
 
-  /** What Prometheus and the chart's monitors add. */
+  /** The target labels that Prometheus and the chart's monitors add. */
   private static final Set<String> OF_TARGETS =
       Set.of("job", "namespace", "pod", "warehouse", "component");
 
   private static final Map<String, Set<String>> METRICS = metrics();
 
-  /** An expression, where it stands, and the texts that show its labels. */
+  /** A PromQL expression, its location, and the templates that display its labels. */
   record Use(String where, String expression, List<String> texts) {
     @Override
     public String toString() {
@@ -49,7 +49,7 @@ class MonitoringTest {
 
   private static Map<String, Set<String>> metrics() {
     Map<String, Set<String>> metrics = new HashMap<>();
-    // Made by Prometheus for each of its targets.
+    // Prometheus generates this metric for each target.
     metrics.put("up", Set.of());
     try (Stream<String> lines = Files.lines(REFERENCE)) {
       lines.map(ROW::matcher).filter(Matcher::matches).forEach(row -> put(metrics, row));
@@ -119,7 +119,7 @@ class MonitoringTest {
 
   @ParameterizedTest
   @MethodSource("uses")
-  void shouldUseMetricsAndLabelsThatThereAre(Use use) {
+  void shouldUseOnlyDocumentedMetricsAndLabels(Use use) {
     PromQl names = PromQl.of(use.expression());
 
     assertThat(names.metrics()).isNotEmpty();
@@ -144,7 +144,7 @@ class MonitoringTest {
   }
 
   @Test
-  void shouldChooseByMetricsAndLabelsThatThereAre() throws IOException {
+  void shouldUseOnlyDocumentedMetricsAndLabelsInVariables() throws IOException {
     Pattern values =
         Pattern.compile("label_values\\((\\w+)(?:\\{(\\w+)=~\"\\$\\w+\"})?, (\\w+)\\)");
     List<JsonNode> variables = new ArrayList<>();
@@ -164,7 +164,7 @@ class MonitoringTest {
   }
 
   @Test
-  void shouldSayOfEveryAlertWhatToDo() throws IOException {
+  void shouldGiveEveryAlertARemedy() throws IOException {
     assertThat(alerts())
         .isNotEmpty()
         .allSatisfy(
@@ -178,7 +178,7 @@ class MonitoringTest {
   }
 
   @Test
-  void shouldGiveEveryPanelItsPlaceAndNumber() throws IOException {
+  void shouldGiveEveryPanelAPositionAndId() throws IOException {
     for (JsonNode dashboard : dashboards()) {
       Set<String> places = new HashSet<>();
       Set<Integer> ids = new HashSet<>();
@@ -194,7 +194,7 @@ class MonitoringTest {
   }
 
   @Test
-  void shouldReadExpressions() {
+  void shouldExtractNamesFromExpressions() {
     PromQl names =
         PromQl.of(
             "histogram_quantile(0.95, sum by (le, kind) (rate(a_bucket{x=\"by y\", z=~\"$n\"}[$__rate_interval]))) / b > 3");

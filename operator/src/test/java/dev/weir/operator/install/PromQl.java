@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The names in a PromQL expression. It is read word by word, not parsed: a word that is neither an
- * operator nor a function that the chart's expressions use is taken for a metric.
+ * The metric and label names in a PromQL expression. The expression is tokenized, not parsed: any
+ * word that is not an operator or one of the functions used in the chart is treated as a metric.
  *
- * @param metrics each with the labels that its selectors name
- * @param grouping labels after {@code by}
+ * @param metrics each metric with the labels in its selectors
+ * @param grouping the labels in {@code by} clauses
  */
 record PromQl(Map<String, Set<String>> metrics, Set<String> grouping) {
   private static final Set<String> KNOWN =

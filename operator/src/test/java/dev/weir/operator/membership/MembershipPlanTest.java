@@ -23,7 +23,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldAskForEveryPodAtOnceBeforeThereIsAGroup() {
+  void shouldStartAllPodsAtOnceBeforeTheGroupExists() {
     MembershipPlan plan = MembershipPlan.of(3, 0, false, Map.of());
 
     assertThat(plan.replicas()).isEqualTo(3);
@@ -33,7 +33,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldNotFoundTwiceWhenEveryPodIsSilent() {
+  void shouldNotBootstrapAgainWhenNoPodResponds() {
     MembershipPlan plan = MembershipPlan.of(1, 1, true, Map.of());
 
     assertThat(plan.founded()).isTrue();
@@ -42,7 +42,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldNotTakeAPodWithoutALeaderForAGroup() {
+  void shouldNotTreatAPodWithoutALeaderAsAGroup() {
     assertThat(MembershipPlan.of(1, 1, false, answers(answer("a", NOBODY))).founded()).isFalse();
   }
 
@@ -55,7 +55,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldTakeInPodsThatAnswer() {
+  void shouldAddPodsThatRespond() {
     MembershipPlan plan =
         MembershipPlan.of(
             3, 3, true, answers(answer("a", "a", "a"), answer("b", NOBODY), answer("c", NOBODY)));
@@ -66,7 +66,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldWaitForPodsThatDoNotAnswerYet() {
+  void shouldWaitForPodsThatDoNotRespondYet() {
     MembershipPlan plan =
         MembershipPlan.of(3, 3, true, answers(answer("a", "a", "a"), answer("b", NOBODY)));
 
@@ -75,7 +75,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldKeepPodsUntilTheGroupHasLetThemGo() {
+  void shouldKeepPodsUntilTheyHaveLeftTheGroup() {
     // Given
     String[] five = {"a", "b", "c", "d", "e"};
     Map<Integer, MemberAnswer> before =
@@ -93,7 +93,7 @@ class MembershipPlanTest {
     assertThat(shrinking.replicas()).isEqualTo(5);
     assertThat(shrinking.members()).containsExactly(0, 1, 2);
 
-    // When the group has let them go
+    // When they have left the group
     String[] three = {"a", "b", "c"};
     MembershipPlan after =
         MembershipPlan.of(
@@ -108,7 +108,7 @@ class MembershipPlanTest {
   }
 
   @Test
-  void shouldReplaceAMemberThatCameBackWithAnotherDisk() {
+  void shouldReplaceAMemberThatRestartedWithANewVolume() {
     MembershipPlan plan =
         MembershipPlan.of(
             3,
@@ -120,11 +120,11 @@ class MembershipPlanTest {
                 answer("new", NOBODY)));
 
     assertThat(plan.members()).containsExactly(0, 1, 2);
-    assertThat(plan.message()).contains("takes in 1 members and lets 1 go");
+    assertThat(plan.message()).contains("is adding 1 members and removing 1");
   }
 
   @Test
-  void shouldBelieveTheNewestElection() {
+  void shouldUseTheViewWithTheLatestTerm() {
     MemberAnswer cutOff = new MemberAnswer("c", "c", Set.of("a", "b", "c"), 1);
     MemberAnswer current = new MemberAnswer("a", "a", Set.of("a"), 7);
 

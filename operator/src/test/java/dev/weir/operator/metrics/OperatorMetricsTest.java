@@ -32,7 +32,7 @@ class OperatorMetricsTest {
   }
 
   @Test
-  void shouldCountReconcilesFromTheirSubmissionToTheirEnd() {
+  void shouldCountReconcilesFromSubmissionToCompletion() {
     metrics.reconciliationSubmitted(warehouse, null, Map.of());
     metrics.reconciliationStarted(warehouse, Map.of());
     assertThat(queued()).isEqualTo(1);
@@ -41,9 +41,9 @@ class OperatorMetricsTest {
     assertThat(queued()).isZero();
   }
 
-  /** So it is when a resource goes while its reconcile waits for a thread. */
+  /** This happens when a resource is deleted while its reconcile is queued. */
   @Test
-  void shouldForgetAReconcileThatNeverBegan() {
+  void shouldDequeueAReconcileThatNeverStarted() {
     metrics.reconciliationSubmitted(warehouse, null, Map.of());
 
     metrics.reconciliationFinished(warehouse, null, Map.of());
@@ -51,7 +51,7 @@ class OperatorMetricsTest {
     assertThat(queued()).isZero();
   }
 
-  /** What docs/reference/metrics.md says, which rules and dashboards are held against. */
+  /** Checks docs/reference/metrics.md, against which alerts and dashboards are validated. */
   @Test
   void shouldBeDocumented() throws Exception {
     metrics.reconciliationSubmitted(warehouse, null, Map.of());

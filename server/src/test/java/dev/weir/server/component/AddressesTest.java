@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Test;
 
 class AddressesTest {
   @Test
-  void shouldWaitForWhatItKnowsFirst() {
+  void shouldWaitForTheFirstLookup() {
     assertThat(Addresses.of("localhost:7450").get()).contains("127.0.0.1:7450");
   }
 
   @Test
-  void shouldKnowNobodyByANameThatIsNone() {
-    assertThat(Addresses.of("nobody.invalid:7450").get()).isEmpty();
+  void shouldReturnNoAddressesForAnUnknownName() {
+    assertThat(Addresses.of("unknown.invalid:7450").get()).isEmpty();
   }
 }

@@ -71,7 +71,7 @@ class MetaLinkIT {
   }
 
   @Test
-  void shouldHoldAQuestionUntilTheOnlyMemberIsBack() throws Exception {
+  void shouldRetryAReadUntilTheOnlyMemberIsBack() throws Exception {
     MetaNode before = start(0);
     int port = before.grpcPort().orElseThrow();
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor();
@@ -90,7 +90,7 @@ class MetaLinkIT {
   }
 
   @Test
-  void shouldSayWhatIsWrongWhenNobodyComesBack() {
+  void shouldReportTheCauseWhenNoMemberRecovers() {
     int port;
     try (MetaNode gone = start(0)) {
       port = gone.grpcPort().orElseThrow();
@@ -99,14 +99,14 @@ class MetaLinkIT {
         MetaLink.to("127.0.0.1:" + port, TOKEN, null, new MetaPatience(Duration.ofSeconds(1)))) {
       for (WeirException failure : List.of(failure(() -> ask(link)), failure(() -> change(link)))) {
         assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
-        assertThat(failure).hasMessage("the catalog did not answer within 1 s");
+        assertThat(failure).hasMessage("the catalog did not respond within 1 s");
         assertThat(failure.hint()).contains("a majority of the meta nodes");
       }
     }
   }
 
   @Test
-  void shouldNotSayThatNothingWasDoneWhereThatIsNotKnown() throws Exception {
+  void shouldNotClaimThatAWriteFailedWhenItsOutcomeIsUnknown() throws Exception {
     CountDownLatch changing = new CountDownLatch(2);
     Server silent = silent(changing);
     String target = "127.0.0.1:" + silent.getPort();
@@ -121,15 +121,16 @@ class MetaLinkIT {
 
       for (WeirException unknown : List.of(late, broken.get(1, TimeUnit.MINUTES))) {
         assertThat(unknown.code()).isEqualTo(ErrorCode.COMMIT_STATE_UNKNOWN);
-        assertThat(unknown).hasMessageEndingWith("whether it has done PutRole is not known");
-        assertThat(unknown.hint()).isEqualTo("Look whether it is done before you try again.");
+        assertThat(unknown).hasMessageEndingWith("the outcome of PutRole is unknown");
+        assertThat(unknown.hint())
+            .isEqualTo("Check whether the change was applied before you retry.");
       }
     } finally {
       silent.shutdownNow();
     }
   }
 
-  /** A server that takes calls and does not answer. */
+  /** Starts a server that accepts calls but never responds. */
   private static Server silent(CountDownLatch changing) throws IOException {
     return NettyServerBuilder.forPort(0)
         .addService(

@@ -47,7 +47,7 @@ class ContentFieldsTest {
   private static final Pattern PRESENTATION =
       Pattern.compile("dev\\.weir\\.crds\\.(chart|dashboard|notebook)\\..*");
 
-  /** {@code dev/weir/crds/table/Column.doc}. */
+  /** The accessors that Java code calls, such as {@code dev/weir/crds/table/Column.doc}. */
   private static final Set<String> READ_IN_JAVA = new HashSet<>();
 
   /** JSON pointers in the code, such as {@code /spec/after}, for reads of the stored document. */
@@ -55,7 +55,7 @@ class ContentFieldsTest {
 
   private static final Set<String> READ_IN_BROWSER = new HashSet<>();
 
-  /** A field at one path of a specification. */
+  /** A field and its path in a spec. */
   private record Field(String path, RecordComponent component) {
     boolean isRead() {
       String owner = component.getDeclaringRecord().getName();
@@ -110,7 +110,10 @@ class ContentFieldsTest {
                 .toList());
   }
 
-  /** A description is only meant to be shown, which a printer column does. */
+  /**
+   * Returns whether the field is a description that a printer column displays, which is its only
+   * purpose.
+   */
   private static boolean isShownDescription(Kind kind, Field field) {
     return field.path().equals("spec.description")
         && Schemas.crdYaml(kind).matches("(?s).*jsonPath: \"?\\.spec\\.description.*");

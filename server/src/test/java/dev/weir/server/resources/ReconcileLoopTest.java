@@ -21,7 +21,7 @@ class ReconcileLoopTest {
   @TempDir Path folder;
 
   @Test
-  void shouldTakeEverythingForUndecidedUntilItHasBegun() {
+  void shouldTreatEveryResourceAsWaitingBeforeStart() {
     ResourceStore store = new ResourceStore(folder);
     store.put(table(), null);
     store.putStatus(KEY, 1, status("False"));
@@ -31,7 +31,7 @@ class ReconcileLoopTest {
   }
 
   @Test
-  void shouldNotKeepWhatFailedWhileItWasClosed() throws Exception {
+  void shouldDiscardAFailureCausedByShutdown() throws Exception {
     ResourceStore store = new ResourceStore(folder);
     store.put(table(), null);
     TestingReconciler reconciler = new TestingReconciler();
@@ -63,7 +63,7 @@ class ReconcileLoopTest {
     }
   }
 
-  /** Fails as soon as it is interrupted, as a call of a server does that is closed. */
+  /** Fails as soon as it is interrupted, like a call to a server that is shutting down. */
   private static final class TestingReconciler implements ResourceReconciler {
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);

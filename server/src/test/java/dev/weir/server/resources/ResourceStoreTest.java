@@ -25,7 +25,7 @@ class ResourceStoreTest {
   }
 
   @Test
-  void shouldCountGenerationsOnlyWhenTheSpecificationChanges() {
+  void shouldIncrementTheGenerationOnlyWhenTheSpecChanges() {
     assertThat(store.put(table(1), null)).isEqualTo(ResourceStore.Outcome.created);
     assertThat(store.put(table(1), null)).isEqualTo(ResourceStore.Outcome.unchanged);
     assertThat(store.find(KEY).orElseThrow().generation()).isEqualTo(1);
@@ -35,8 +35,8 @@ class ResourceStoreTest {
   }
 
   @Test
-  void shouldKnowWhatItHasWhateverTypeTheNumbersCameIn() throws Exception {
-    // Given a specification and a status with longs, which are ints in the file
+  void shouldDetectUnchangedDocumentsRegardlessOfNumberType() throws Exception {
+    // Given a spec and a status with longs, which are read back from the file as ints
     store.put(longs("spec"), null);
     JsonNode status = longs("status").path("status");
     store.putStatus(KEY, 1, status);
@@ -47,7 +47,7 @@ class ResourceStoreTest {
     FileTime old = FileTime.fromMillis(0);
     Files.setLastModifiedTime(file, old);
 
-    // When the same comes again
+    // When the same documents are stored again
     ResourceStore.Outcome outcome = store.put(longs("spec"), null);
     store.putStatus(KEY, 1, status);
 
@@ -86,7 +86,7 @@ class ResourceStoreTest {
   }
 
   @Test
-  void shouldFindEverythingAgainAfterARestart() {
+  void shouldReloadAllResourcesAfterARestart() {
     store.put(table(1), "/somewhere/table.yaml");
     store.putStatus(KEY, 1, ready("False", 1));
     store.put(named("a/b:ü", 3), null);
@@ -99,7 +99,7 @@ class ResourceStoreTest {
   }
 
   @Test
-  void shouldForgetWhatIsDeleted() {
+  void shouldRemoveDeletedResources() {
     store.put(table(1), null);
 
     store.delete(KEY);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster of two nodes, from nothing and back to nothing. */
+/** Tests the lifecycle of a two-node cluster, from creation to teardown. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -76,7 +76,7 @@ class ClusterE2E {
 
   @Test
   @Order(1)
-  void shouldRunAPodOnEachNodeThatFindsServicesByName() {
+  void shouldRunAPodOnEachNodeThatResolvesServices() {
     for (String node : cluster.nodes()) {
       Pod pod =
           Workloads.onceOn(
@@ -92,13 +92,13 @@ class ClusterE2E {
 
   @Test
   @Order(2)
-  void shouldRefuseASecondClusterOfTheSameName() {
+  void shouldRejectASecondClusterWithTheSameName() {
     assertThatThrownBy(() -> clusters.up(new ClusterSpec(name, folder, 2, List.of())))
         .isInstanceOfSatisfying(
             WeirException.class,
             e -> {
               assertThat(e.code()).isEqualTo(ErrorCode.ALREADY_EXISTS);
-              assertThat(e).hasMessageContaining("is up already");
+              assertThat(e).hasMessageContaining("is already running");
               assertThat(e.hint()).contains("./weir cluster down --name " + name);
             });
     assertThat(ClusterStatus.of(cluster).isWell()).isTrue();
@@ -106,7 +106,7 @@ class ClusterE2E {
 
   @Test
   @Order(3)
-  void shouldDeleteWhatADeletedObjectOwned() {
+  void shouldGarbageCollectOwnedObjects() {
     ConfigMap owner = client.resource(Workloads.configMap("owner")).inNamespace(NAMESPACE).create();
     ConfigMap owned =
         new ConfigMapBuilder(Workloads.configMap("owned"))
@@ -155,7 +155,7 @@ class ClusterE2E {
 
   @Test
   @Order(5)
-  void shouldRunAControlPlaneAloneBesideIt() {
+  void shouldRunASecondControlPlaneOnlyCluster() {
     try (LocalCluster second = clusters.up(new ClusterSpec(name + "b", folder, 0, List.of()));
         KubernetesClient other = second.client()) {
       assertThat(second.nodes()).isEmpty();
@@ -168,7 +168,7 @@ class ClusterE2E {
 
   @Test
   @Order(6)
-  void shouldBringAPodBackWhenItsNodeLosesPower() {
+  void shouldRescheduleAPodWhenItsNodeLosesPower() {
     client.apps().deployments().inNamespace(NAMESPACE).resource(Workloads.sleeper()).create();
     Pod first = Workloads.awaitReadyPod(client, NAMESPACE, pod -> true);
     String lost = first.getSpec().getNodeName();

@@ -16,30 +16,32 @@ class ClusterSpecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "A", "a_b", "-a", "a-", "a/b", "..", "a23456789012345678901"})
-  void shouldRefuseNamesThatCannotBePartOfOthers(String name) {
-    assertRefused(() -> new ClusterSpec(name, PARENT, 1, List.of()), "cannot be called");
+  void shouldRejectInvalidNames(String name) {
+    assertRefused(() -> new ClusterSpec(name, PARENT, 1, List.of()), "invalid cluster name");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "lab-2", "a2345678901234567890"})
-  void shouldTakeOtherNames(String name) {
+  void shouldAcceptValidNames(String name) {
     assertThat(new ClusterSpec(name, PARENT, 1, List.of()).name()).isEqualTo(name);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 10})
-  void shouldRefuseNumbersOfNodesThatDoNotFitTheNetwork(int nodes) {
-    assertRefused(() -> new ClusterSpec("lab", PARENT, nodes, List.of()), "not possible");
+  void shouldRejectUnsupportedNodeCounts(int nodes) {
+    assertRefused(
+        () -> new ClusterSpec("lab", PARENT, nodes, List.of()), "unsupported number of nodes");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/run/clusters", "/var/lib/clusters", "/tmp/../var/log"})
-  void shouldRefuseFoldersThatANodeCannotSee(String parent) {
-    assertRefused(() -> new ClusterSpec("lab", Path.of(parent), 1, List.of()), "cannot live in");
+  void shouldRejectDirectoriesHiddenFromNodes(String parent) {
+    assertRefused(
+        () -> new ClusterSpec("lab", Path.of(parent), 1, List.of()), "cannot create a cluster in");
   }
 
   @Test
-  void shouldMakeTheFolderAbsolute() {
+  void shouldMakeTheDirectoryAbsolute() {
     assertThat(new ClusterSpec("lab", Path.of("clusters"), 0, List.of()).parent())
         .isEqualTo(Path.of("clusters").toAbsolutePath());
   }

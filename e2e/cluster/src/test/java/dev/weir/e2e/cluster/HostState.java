@@ -14,11 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be seen of a cluster from the host, asked in other ways than the cluster itself does.
+ * The traces of a cluster on the host, collected independently of the cluster's own code.
  *
- * @param traces processes, network namespaces, mounts and cgroups that carry the cluster's name
+ * @param traces the processes, network namespaces, mounts and cgroups that contain the cluster's
+ *     name
  * @param links the host's own network interfaces
- * @param folders that parts of Kubernetes make by default, and that are on the host
+ * @param folders the default directories of Kubernetes components that exist on the host
  */
 record HostState(List<String> traces, List<String> links, List<String> folders) {
   private static final List<String> DEFAULT_FOLDERS =
@@ -58,7 +59,8 @@ record HostState(List<String> traces, List<String> links, List<String> folders) 
   }
 
   /**
-   * What is called so below a folder. What goes meanwhile is not there, nor is the folder at times.
+   * Lists the matching paths under a directory. Tolerates paths that are deleted concurrently, and
+   * a missing directory.
    */
   private static List<String> named(String name, Path folder) {
     List<String> found = new ArrayList<>();

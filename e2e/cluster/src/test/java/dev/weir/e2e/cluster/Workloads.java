@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Small things to run in a cluster. */
+/** Small workloads for cluster tests. */
 final class Workloads {
   private static final Map<String, String> SLEEPER = Map.of("app", "sleeper");
   private static final Set<String> ENDS = Set.of("Succeeded", "Failed");
@@ -36,7 +36,7 @@ final class Workloads {
     return once("once-on-" + node, BaseImages.JAVA, node, script);
   }
 
-  /** A pod that runs a script once, on a node, from an image that the node has. */
+  /** Returns a pod that runs a script once on a node, using a preloaded image. */
   static Pod once(String name, String image, String node, String script) {
     return new PodBuilder()
         .withNewMetadata()
@@ -55,7 +55,7 @@ final class Workloads {
         .build();
   }
 
-  /** What a pod has printed until its end. */
+  /** Waits for a pod to finish and returns its log. */
   static String awaitEnd(KubernetesClient client, String namespace, String name) {
     client
         .pods()
@@ -66,7 +66,7 @@ final class Workloads {
     return client.pods().inNamespace(namespace).withName(name).getLog().strip();
   }
 
-  /** One pod that does nothing, and leaves a lost node after two seconds. */
+  /** Returns a Deployment of one idle pod that is evicted from a lost node after two seconds. */
   static Deployment sleeper() {
     return new DeploymentBuilder()
         .withNewMetadata()
@@ -96,7 +96,7 @@ final class Workloads {
         .build();
   }
 
-  /** Waits for a ready pod of the sleeper that meets the condition. */
+  /** Waits for a ready pod of the sleeper Deployment that matches the condition. */
   static Pod awaitReadyPod(KubernetesClient client, String namespace, Predicate<Pod> condition) {
     try {
       client
@@ -122,7 +122,7 @@ final class Workloads {
         .orElseThrow();
   }
 
-  /** What a person would look at, as YAML. */
+  /** Dumps objects as YAML for failure messages. */
   private static String state(Listable<? extends KubernetesResourceList<?>> objects) {
     return Serialization.asYaml(objects.list());
   }

@@ -16,7 +16,7 @@ class NpmFilesIT {
   @TempDir Path cache;
 
   @Test
-  void shouldFetchAFileOnceAndSayWhenThePackageLacksIt() throws Exception {
+  void shouldFetchAFileOnceAndReportAMissingFile() throws Exception {
     NpmFiles files = new NpmFiles(cache);
 
     Path first = files.fetch("npm:is-number@7.0.0/package.json");
@@ -37,7 +37,7 @@ class NpmFilesIT {
         "npm:is-number@7.0.0;touch x/package.json",
         "npm:../is-number@7.0.0/package.json"
       })
-  void shouldRefuseWhatIsNotAnExactFileOfAPackage(String source) {
+  void shouldRejectMalformedSources(String source) {
     assertThatThrownBy(() -> new NpmFiles(cache).fetch(source))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST));

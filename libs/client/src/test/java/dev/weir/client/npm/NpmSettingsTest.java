@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine without npm. */
+/** Tests registry lookup on a host without npm. */
 class NpmSettingsTest {
   @TempDir Path home;
 
@@ -32,7 +32,7 @@ class NpmSettingsTest {
   }
 
   @Test
-  void shouldFindTheRegistryWhereNpmDoes() throws Exception {
+  void shouldResolveTheRegistryAsNpmDoes() throws Exception {
     write(
         """
         ; registry=http://comment.example.com/
@@ -48,7 +48,7 @@ class NpmSettingsTest {
   }
 
   @Test
-  void shouldTakeAPackageFromThatRegistry() throws Exception {
+  void shouldDownloadAPackageFromTheConfiguredRegistry() throws Exception {
     // Given an archive with one file
     Path content = Files.createDirectories(home.resolve("package"));
     Files.writeString(content.resolve("small.csv"), "a,b\n1,2\n");

@@ -23,7 +23,7 @@ class BuildCacheTest {
   private final InputHash hash = new InputHash().add("input");
 
   @Test
-  void shouldBuildOnceForManyWhoAskAtOnce() throws Exception {
+  void shouldBuildOnceForConcurrentCallers() throws Exception {
     AtomicInteger builds = new AtomicInteger();
     List<Future<Path>> answers = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
@@ -48,7 +48,7 @@ class BuildCacheTest {
   }
 
   @Test
-  void shouldForgetEntriesThatNobodyHasUsedForLong() throws IOException {
+  void shouldPruneUnusedEntries() throws IOException {
     BuildCache cache = new BuildCache(folder);
     List<Path> entries = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
@@ -57,7 +57,7 @@ class BuildCacheTest {
     }
     Path other = entry(cache, "thing-else", 0);
     age(other, 20);
-    // One that is found is in use again.
+    // A cache hit marks the entry as recently used.
     assertThat(entry(cache, "thing", 0)).isEqualTo(entries.getFirst());
 
     Path newest = entry(cache, "thing", 4);
@@ -79,7 +79,7 @@ class BuildCacheTest {
   }
 
   @Test
-  void shouldKeepNothingOfAFailedBuildAndTryAgain() {
+  void shouldDiscardAFailedBuildAndRetry() {
     BuildCache cache = new BuildCache(folder);
     assertThatThrownBy(
             () ->

@@ -20,7 +20,7 @@ class InputHashTest {
   }
 
   @Test
-  void shouldTellListsOfInputsApart() {
+  void shouldDistinguishInputLists() {
     assertThat(new InputHash().add("ab").add("c").value())
         .isNotEqualTo(new InputHash().add("a").add("bc").value());
     assertThat(new InputHash().addAll(List.of("a")).addAll(List.of("b")).value())

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Makes the base of images from Debian's packages and this JDK, and runs what is in it. */
+/** Builds the base image from Debian packages and the current JDK, and runs its executables. */
 class BaseImagesIT {
   @TempDir Path folder;
 
@@ -21,11 +21,11 @@ class BaseImagesIT {
   void needDebian() {
     assumeTrue(
         Command.exists("apt-get") && Command.exists("dpkg-deb"),
-        "NOT TESTED: images are made of Debian packages, and there is no apt-get here");
+        "NOT TESTED: images are built from Debian packages, but this host has no apt-get");
   }
 
   @Test
-  void shouldRunJavaAndAShellFromTheJavaImageAlone() throws Exception {
+  void shouldRunJavaAndAShellFromOnlyTheJavaImage() throws Exception {
     ClusterBinaries binaries =
         new ClusterBinaries(BuildCache.ofUser(), Path.of("cluster"), new Progress(System.out));
     Image java = new BaseImages(binaries).java();
@@ -41,7 +41,7 @@ class BaseImagesIT {
     assertThat(root.resolve("tmp")).isDirectory();
     assertThat(root.resolve("opt/java/lib/security/cacerts")).isNotEmptyFile();
     assertThat(root.resolve("usr/share/doc")).doesNotExist();
-    // The loader is called by hand, so that nothing is taken from this machine's libraries.
+    // Invoke the dynamic loader explicitly, so that no host library is used.
     Path loader = root.resolve("lib64/ld-linux-x86-64.so.2").toRealPath();
     String libraries = root.resolve("usr/lib/x86_64-linux-gnu").toString();
     String busybox = root.resolve("usr/bin/busybox").toString();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ImageArchiveTest {
-  // Whoever changes what a layer consists of has to raise LayerWriter.FORMAT with it.
+  // If a change to the layer format changes this digest, also increment LayerWriter.FORMAT.
   private static final String LAYER_DIGEST =
       "b4f8da91ecef8135e3c35f685d461b8dfdfc59fa9fc8d03a7491f20e9efdfe14";
 
@@ -38,7 +38,7 @@ class ImageArchiveTest {
   }
 
   @Test
-  void shouldWriteAnArchiveThatNamesItsParts() throws IOException {
+  void shouldWriteAManifestThatListsTheArchiveEntries() throws IOException {
     Path archive = folder.resolve("image.tar");
 
     ImageArchive.write(List.of(image()), archive);
@@ -60,7 +60,7 @@ class ImageArchiveTest {
   }
 
   @Test
-  void shouldWriteOnceWhatImagesHaveInCommon() throws IOException {
+  void shouldWriteSharedLayersOnce() throws IOException {
     Image image = image();
     Path tar = folder.resolve("more.tar");
     Layer more = new Layer(tar, Layer.write(tar, writer -> writer.file("more", 0644, new byte[1])));
@@ -93,7 +93,7 @@ class ImageArchiveTest {
   }
 
   @Test
-  void shouldPutLayersOverOneAnother() throws IOException {
+  void shouldStackLayers() throws IOException {
     Layer base = new Layer(folder.resolve("base.tar"), "base");
     Layer app = new Layer(folder.resolve("app.tar"), "app");
 
@@ -105,7 +105,7 @@ class ImageArchiveTest {
   }
 
   @Test
-  void shouldReplaceLinksThatLeadOutOfATree() throws IOException {
+  void shouldReplaceLinksThatPointOutsideATree() throws IOException {
     Path outside = Files.writeString(folder.resolve("outside"), "secret sauce");
     Path tree = Files.createDirectory(folder.resolve("tree"));
     Files.createSymbolicLink(tree.resolve("out"), outside);

@@ -10,7 +10,7 @@ class ControlPlaneTest {
   private final ClusterLayout layout = new ClusterLayout("lab", Path.of("/clusters/lab"));
 
   @Test
-  void shouldListenForNodesInANamespaceOfItsOwn() {
+  void shouldListenForNodesInItsOwnNamespace() {
     List<String> arguments = controlPlane(ControlPlaneEndpoints.inNamespace()).apiServer();
 
     assertThat(arguments)
@@ -24,7 +24,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void shouldListenOnNothingButLoopbackWithoutOne() {
+  void shouldListenOnlyOnLoopbackWithoutANamespace() {
     ControlPlaneEndpoints endpoints = ControlPlaneEndpoints.onFreePorts();
     ControlPlane controlPlane = controlPlane(endpoints);
 
@@ -39,7 +39,7 @@ class ControlPlaneTest {
   }
 
   @Test
-  void shouldFindDifferentFreePorts() {
+  void shouldFindDistinctFreePorts() {
     assertThat(ControlPlaneEndpoints.freePorts(5))
         .doesNotHaveDuplicates()
         .hasSize(5)

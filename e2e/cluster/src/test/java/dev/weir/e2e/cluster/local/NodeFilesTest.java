@@ -36,7 +36,7 @@ class NodeFilesTest {
   }
 
   @Test
-  void shouldPointContainerdAtProgramsThatWereUnpacked() {
+  void shouldPointContainerdAtUnpackedExecutables() {
     NodeTools tools = new NodeTools(Path.of("/cache/tools"));
 
     String toml = NodeFiles.containerd(Path.of("/images"), Path.of("/node"), tools);

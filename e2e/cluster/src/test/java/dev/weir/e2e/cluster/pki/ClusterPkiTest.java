@@ -32,7 +32,7 @@ class ClusterPkiTest {
   }
 
   @Test
-  void shouldNameTheApiServerByEveryNameThatClientsUse() throws Exception {
+  void shouldIncludeEveryApiServerNameInItsCertificate() throws Exception {
     X509Certificate server = read("apiserver.crt");
 
     server.verify(read("ca.crt").getPublicKey());
@@ -46,7 +46,7 @@ class ClusterPkiTest {
   }
 
   @Test
-  void shouldMakeAnAuthorityThatMaySign() throws Exception {
+  void shouldCreateACaThatCanSign() throws Exception {
     X509Certificate authority = read("ca.crt");
 
     authority.verify(authority.getPublicKey());
@@ -56,7 +56,7 @@ class ClusterPkiTest {
   }
 
   @Test
-  void shouldGiveClientsTheNamesThatKubernetesKnowsThemBy() throws Exception {
+  void shouldUseTheClientSubjectsThatKubernetesExpects() throws Exception {
     X509Certificate kubelets = read("kubelet-client.crt");
 
     assertThat(kubelets.getSubjectX500Principal().getName())
@@ -67,7 +67,7 @@ class ClusterPkiTest {
   }
 
   @Test
-  void shouldHideEveryFileThatHoldsAKey() throws IOException {
+  void shouldRestrictThePermissionsOfKeyFiles() throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

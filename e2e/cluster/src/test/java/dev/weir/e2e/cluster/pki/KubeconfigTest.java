@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class KubeconfigTest {
   @Test
-  void shouldBeReadByAClientAsItWasWritten() {
+  void shouldRoundTripThroughAKubernetesClient() {
     CertificateAuthority authority = new CertificateAuthority("test");
     Credential admin = authority.client("O=system:masters,CN=admin");
 
@@ -19,7 +19,7 @@ class KubeconfigTest {
             .yaml();
     Config read = Config.fromKubeconfig(new String(yaml, StandardCharsets.UTF_8));
 
-    // Making a client reads the keys.
+    // Creating a client parses the keys.
     new KubernetesClientBuilder().withConfig(read).build().close();
     assertThat(read.getMasterUrl()).isEqualTo("https://127.0.0.1:7001/");
     assertThat(decode(read.getCaCertData())).isEqualTo(authority.self().certificatePem());

@@ -14,7 +14,7 @@ class CommandTest {
   @TempDir Path folder;
 
   @Test
-  void shouldReturnWhatIsPrinted() {
+  void shouldReturnTheOutput() {
     String printed =
         Command.of("sh", "-c", "pwd; echo $NAME").in(folder).with("NAME", "ada").run("look");
 
@@ -22,16 +22,16 @@ class CommandTest {
   }
 
   @Test
-  void shouldTellWhatFailedWithTheEndOfItsOutput() {
+  void shouldReportAFailureWithTheTailOfTheOutput() {
     assertThatThrownBy(() -> Command.of("sh", "-c", "echo no room >&2; exit 3").run("make room"))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("could not make room")
-        .hasMessageContaining("ended with 3")
+        .hasMessageContaining("exited with code 3")
         .hasMessageContaining("no room");
   }
 
   @Test
-  void shouldNameAProgramThatIsNotThere() {
+  void shouldReportAMissingExecutable() {
     assertThatThrownBy(() -> Command.of("no-such-program").run("try"))
         .isInstanceOfSatisfying(
             WeirException.class,
@@ -42,7 +42,7 @@ class CommandTest {
   }
 
   @Test
-  void shouldStopWhatTakesTooLong() {
+  void shouldKillACommandOnTimeout() {
     assertThatThrownBy(
             () -> Command.of("sleep", "600").within(Duration.ofMillis(100)).run("wait for ever"))
         .isInstanceOfSatisfying(
@@ -50,7 +50,7 @@ class CommandTest {
   }
 
   @Test
-  void shouldWriteOutputButNoErrorsIntoAFile() {
+  void shouldWriteOnlyStandardOutputToAFile() {
     Path file = folder.resolve("out");
 
     Command.of("sh", "-c", "echo out; echo err >&2").writeTo(file, "write");

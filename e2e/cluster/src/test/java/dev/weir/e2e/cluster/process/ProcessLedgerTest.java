@@ -15,7 +15,7 @@ class ProcessLedgerTest {
   }
 
   @Test
-  void shouldFindAndStopWhatAnotherLedgerHasStarted() {
+  void shouldFindAndStopAProcessStartedByAnotherRegistry() {
     ProcessRecord started = ledger().start("sleeper", Command.of("sleep", "600"));
     assertThat(ledger().list()).containsExactly(started);
     assertThat(started.isRunning()).isTrue();
@@ -27,7 +27,7 @@ class ProcessLedgerTest {
   }
 
   @Test
-  void shouldLeaveAProcessAloneThatOnlyHasTheSameId() throws Exception {
+  void shouldNotKillAProcessThatReusesThePid() throws Exception {
     ProcessRecord started = ledger().start("sleeper", Command.of("sleep", "600"));
     ProcessRecord older =
         new ProcessRecord(started.name(), started.pid(), started.startTicks() - 1);
@@ -40,7 +40,7 @@ class ProcessLedgerTest {
   }
 
   @Test
-  void shouldWriteWhatAProcessPrintsIntoItsLog() {
+  void shouldWriteProcessOutputToItsLog() {
     ProcessRecord ended =
         ledger().start("speaker", Command.of("sh", "-c", "echo out; echo err >&2"));
 
