@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Demand from a gateway's real queue, nodes in a real catalog, pods that are said to be ready. */
+/**
+ * Tests autoscaling with a real gateway queue, nodes registered in a real meta group, and pods that
+ * are only marked as ready.
+ */
 class AutoscalingIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String WAREHOUSE = "local";
@@ -72,7 +75,7 @@ class AutoscalingIT {
     catalog.close();
   }
 
-  /** Afterwards the Warehouse has nothing to write any more. */
+  /** Waits until the meta group exists, after which the Warehouse causes no more writes. */
   private void awaitFounded() throws Exception {
     Eventually.holds(
         () ->
@@ -118,7 +121,7 @@ class AutoscalingIT {
     assertThat(pods).hasSize(count).allMatch(pod -> pod.getStatus().getPodIP() != null);
   }
 
-  /** One query runs on each node. */
+  /** Runs one query on each node. */
   private void occupyAll() {
     nodes.pods().forEach(pod -> nodes.runs(pod.getStatus().getPodIP(), 1));
     nodes.renew();
@@ -132,11 +135,11 @@ class AutoscalingIT {
   }
 
   @Test
-  void shouldFollowTheDemandAndLetNoNodeGoThatHasWork() throws Exception {
+  void shouldFollowDemandWithoutRemovingBusyNodes() throws Exception {
     create("{\"min\":1,\"max\":4,\"targetConcurrentQueries\":4}");
     awaitReplicas(1);
 
-    // When there is more work than a node takes
+    // When the demand exceeds the target of one node
     gateway.run(11);
 
     // Then
@@ -145,10 +148,10 @@ class AutoscalingIT {
         () -> {
           assertReady(nodes.pods(), 3);
           assertThat(cluster().getStatus().lastScaleReason())
-              .isEqualTo("11 queries run and 0 wait, a node takes 4");
+              .isEqualTo("11 queries running and 0 queued, target 4 per node");
         });
 
-    // When there is less, and a query on each node
+    // When the demand falls while each node runs a query
     occupyAll();
     gateway.run(3);
     Eventually.holds(
@@ -157,7 +160,7 @@ class AutoscalingIT {
           assertThat(nodes.listed()).filteredOn(node -> !node.getAccepting()).hasSize(2);
         });
 
-    // Then those that are to go get no more queries, and stay until they have ended theirs
+    // Then the excess nodes are drained, and stay until their queries have finished
     List<ComputeNode> going =
         nodes.listed().stream().filter(node -> node.getDrainingSinceEpochMillis() > 0).toList();
     for (int i = 0; i < 8; i++) {
@@ -169,7 +172,9 @@ class AutoscalingIT {
         () -> {
           nodes.renew();
           assertThat(condition("Ready").message())
-              .isEqualTo("3 of 3 nodes ready; 2 nodes finish their queries before they go");
+              .isEqualTo(
+                  "3 of 3 nodes ready; 2 nodes are finishing their queries before they are "
+                      + "removed");
         });
     going.forEach(node -> nodes.runs(node.getHost(), 0));
     Eventually.holds(
@@ -191,15 +196,18 @@ class AutoscalingIT {
                 .extracting(Event::getReason, Event::getNote)
                 .contains(
                     tuple(
-                        "ScaledUp", "from 1 to 3 nodes: 11 queries run and 0 wait, a node takes 4"),
+                        "ScaledUp",
+                        "from 1 to 3 nodes: 11 queries running and 0 queued, target 4 "
+                            + "per node"),
                     tuple(
                         "ScaledDown",
-                        "from 3 to 1 nodes: less work: 3 queries run and 0 wait, a node takes 4")));
+                        "from 3 to 1 nodes: lower demand: 3 queries running and 0 "
+                            + "queued, target 4 per node")));
     assertThat(operator.isReady()).isTrue();
   }
 
   @Test
-  void shouldTakeBackThatNodesAreToGoWhenThereIsWorkAgain() throws Exception {
+  void shouldCancelDrainingWhenDemandReturns() throws Exception {
     create("{\"min\":1,\"max\":4,\"targetConcurrentQueries\":4}");
     gateway.run(8);
     awaitReplicas(2);
@@ -223,7 +231,7 @@ class AutoscalingIT {
   }
 
   @Test
-  void shouldSleepWhenNothingIsAskedAndWakeForTheNextQuery() throws Exception {
+  void shouldSuspendWhenIdleAndResumeForTheNextQuery() throws Exception {
     create("{\"min\":0,\"max\":2,\"suspendAfter\":\"4s\"}");
     awaitReplicas(1);
 
@@ -265,21 +273,20 @@ class AutoscalingIT {
   }
 
   @Test
-  void shouldSayWhenNobodyTellsWhatIsAsked() throws Exception {
+  void shouldReportWhenGatewaysDoNotReportDemand() throws Exception {
     gateway.close();
     create("{\"min\":1,\"max\":4}");
 
     Eventually.holds(
         () -> {
           assertThat(cluster().getStatus()).isNotNull();
-          assertThat(condition("Ready").message())
-              .contains("not every gateway tells what is asked of it");
+          assertThat(condition("Ready").message()).contains("not every gateway reports its demand");
         });
     assertThat(replicas()).isEqualTo(1);
   }
 
   @Test
-  void shouldChangeNothingWhenTheOperatorStartsAgain() throws Exception {
+  void shouldChangeNothingAfterAnOperatorRestart() throws Exception {
     create("{\"min\":1,\"max\":4,\"targetConcurrentQueries\":4}");
     gateway.run(11);
     awaitReplicas(3);
@@ -329,7 +336,7 @@ class AutoscalingIT {
   }
 
   @Test
-  void shouldAddWorkersWhileJobsWaitAndTakeAwayOneThatHasNone() throws Exception {
+  void shouldAddWorkersWhileJobsWaitAndRemoveAnIdleOne() throws Exception {
     web.letInAdministrator(client, namespace);
     web.setJobs(List.of(job("QUEUED", 60_000, null)));
 
@@ -337,10 +344,10 @@ class AutoscalingIT {
 
     Eventually.holds(() -> assertThat(workers()).hasSize(3));
 
-    // When none waits any more, and two of them have jobs
+    // When no job is waiting and two workers are busy
     List<String> busy = workers().subList(1, 3);
     web.setJobs(busy.stream().map(worker -> job("RUNNING", 0, worker)).toList());
-    patchWorker("{\"replicasMax\":4}"); // it is looked at now, not in half a minute
+    patchWorker("{\"replicasMax\":4}"); // triggers a reconcile now instead of in 30 seconds
 
     // Then
     Eventually.holds(() -> assertThat(workers()).containsExactlyInAnyOrderElementsOf(busy));

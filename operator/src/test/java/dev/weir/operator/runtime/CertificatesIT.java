@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A Warehouse's certificates on a real API server, in years that pass as the test wants. */
+/** Tests a Warehouse's certificates on a real API server, using a fake clock that spans years. */
 class CertificatesIT {
   private static final List<String> HOLDERS =
       List.of("meta", "gateway", "compute", "web", "operator");
@@ -85,7 +85,7 @@ class CertificatesIT {
     return versions;
   }
 
-  /** What pods are made from: another one restarts them. */
+  /** Returns a component's pod template. A change to it restarts the pods. */
   private String template(String component) {
     if (component.equals("meta")) {
       StatefulSet set =
@@ -97,7 +97,7 @@ class CertificatesIT {
     return deployment == null ? "" : deployment.getSpec().getTemplate().toString();
   }
 
-  /** So much later something happens that has nothing to do with certificates. */
+  /** Advances the clock and triggers a reconcile with an unrelated change. */
   private void later(Duration after) throws Exception {
     now.set(begin.plus(after));
     double before = operator.succeeded("Warehouse");
@@ -112,7 +112,7 @@ class CertificatesIT {
   }
 
   @Test
-  void shouldMakeThemOnceAndExchangeThemInTimeWithoutRestarts() throws Exception {
+  void shouldIssueOnceAndRotateInTimeWithoutRestarts() throws Exception {
     Map<String, String> templates = new TreeMap<>();
     List.of("meta", "gateway", "web").forEach(part -> templates.put(part, template(part)));
     TlsIdentity first = identity("meta");
@@ -122,7 +122,7 @@ class CertificatesIT {
     later(Duration.ofDays(30));
     assertThat(versions()).isEqualTo(versions);
 
-    // A third of a certificate's time is left.
+    // A third of the certificates' lifetime remains.
     later(Duration.ofDays(61));
     for (String holder : HOLDERS) {
       Eventually.holds(
@@ -132,7 +132,7 @@ class CertificatesIT {
     }
     assertThat(identity("meta").authorities()).isEqualTo(first.authorities());
 
-    // A third of the authority's time is left, and all certificates are long over.
+    // A third of the CA's lifetime remains, and all certificates have long expired.
     later(Duration.ofDays(500));
     Eventually.holds(
         () -> assertThat(identity("meta").authorities()).hasSize(2).last().isEqualTo(only(first)));
@@ -144,7 +144,7 @@ class CertificatesIT {
                 .getFirst()
                 .verify(identity("meta").authorities().getFirst().getPublicKey()));
 
-    // The first authority has ended.
+    // The first CA has expired.
     later(Duration.ofDays(731));
     Eventually.holds(
         () ->
@@ -161,7 +161,7 @@ class CertificatesIT {
   }
 
   @Test
-  void shouldMakeAnewWhatIsTakenAway() throws Exception {
+  void shouldRecreateDeletedSecrets() throws Exception {
     TlsIdentity before = identity("meta");
 
     client.secrets().inNamespace(namespace).withName(names.tlsSecret("meta")).delete();
@@ -175,7 +175,7 @@ class CertificatesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"operator", "meta"})
-  void shouldMakeAnewWhatSomebodyHasBroken(String holder) throws Exception {
+  void shouldReplaceMalformedSecrets(String holder) throws Exception {
     TlsIdentity before = identity(holder);
 
     client
@@ -192,7 +192,7 @@ class CertificatesIT {
   }
 
   @Test
-  void shouldKeepTheAuthorityFromPods() {
+  void shouldNotMountTheCaSecretInPods() {
     String authority = secret("local-parts-authority").getMetadata().getName();
 
     List.of("meta", "gateway", "web")

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** ComputeClusters on a real API server with real controllers; pods stay pending. */
+/** Tests ComputeClusters on a real API server with real controllers. Pods stay pending. */
 class ComputeClusterIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String NAME = "default";
@@ -75,7 +75,7 @@ class ComputeClusterIT {
   }
 
   @Test
-  void shouldWaitForItsWarehouseAndGoOnWhenItIsThere() throws Exception {
+  void shouldWaitForItsWarehouseAndContinueOnceItExists() throws Exception {
     String namespace = controlPlane.namespace("waits");
     try (RunningOperator running =
         new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
@@ -148,7 +148,7 @@ class ComputeClusterIT {
     }
   }
 
-  /** The next status that is written of a cluster meets a change by somebody else just before. */
+  /** Modifies the cluster concurrently, just before its next status write. */
   private static final class ChangeBeforeStatus implements Interceptor {
     private final String namespace;
     private final AtomicReference<String> specification = new AtomicReference<>();
@@ -170,7 +170,7 @@ class ComputeClusterIT {
   }
 
   @Test
-  void shouldFollowAChangeThatComesWhileItsStatusIsWritten() throws Exception {
+  void shouldApplyAChangeMadeDuringAStatusWrite() throws Exception {
     String namespace = controlPlane.namespace("meanwhile");
     createWarehouse(namespace);
     ChangeBeforeStatus meanwhile = new ChangeBeforeStatus(namespace);
@@ -185,7 +185,7 @@ class ComputeClusterIT {
       create("replicas", namespace);
       for (int replicas = 3; replicas < 6; replicas++) {
         patch(namespace, "{\"suspend\":true}");
-        // Nothing else is to tell the operator to look again.
+        // Make sure that no other event triggers a reconcile.
         Eventually.holds(
             () -> {
               assertThat(read(namespace).getStatus().replicas()).isZero();
@@ -206,7 +206,7 @@ class ComputeClusterIT {
   }
 
   @Test
-  void shouldChangeNothingWhileItIsPaused() throws Exception {
+  void shouldChangeNothingWhilePaused() throws Exception {
     String namespace = controlPlane.namespace("paused");
     createWarehouse(namespace);
     try (RunningOperator running =
@@ -217,7 +217,7 @@ class ComputeClusterIT {
       Eventually.holds(
           () -> assertThat(condition(namespace, "Reconciling").reason()).isEqualTo("Paused"));
 
-      // When the specification and what was made of it change
+      // When the spec and the owned objects change
       patch(namespace, "{\"replicas\":5}");
       client.apps().deployments().inNamespace(namespace).withName(NAME + "-compute").scale(3);
       long made = deployment(namespace).getMetadata().getGeneration();
@@ -252,8 +252,8 @@ class ComputeClusterIT {
   }
 
   @Test
-  void shouldSayHowManyNodesAClusterStartsWithAndLeaveThatToWhoeverScalesIt() throws Exception {
-    String namespace = controlPlane.namespace("nobody");
+  void shouldSetInitialReplicasAndLeaveScalingToExternalAutoscalers() throws Exception {
+    String namespace = controlPlane.namespace("unscaled");
     createWarehouse(namespace);
     try (RunningOperator running =
         new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
@@ -267,7 +267,7 @@ class ComputeClusterIT {
           .withName(NAME)
           .scale(scale(namespace, 5));
       awaitReplicas(namespace, 5);
-      // Makes the operator apply again.
+      // Triggers another apply.
       patch(namespace, "{\"limits\":{\"concurrentQueriesMax\":2}}");
 
       Eventually.holds(
@@ -301,7 +301,7 @@ class ComputeClusterIT {
   }
 
   @Test
-  void shouldChangeItsKindWithItsDisksAndLeaveNothingBehind() throws Exception {
+  void shouldSwitchWorkloadKindWithItsVolumesAndPruneTheOldOne() throws Exception {
     String namespace = controlPlane.namespace("disks");
     createWarehouse(namespace);
     try (RunningOperator running =

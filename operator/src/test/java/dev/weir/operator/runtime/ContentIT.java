@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Content on a real API server; the web app keeps what it is given. */
+/** Tests content resources on a real API server, with a fake web server that stores them. */
 class ContentIT {
   private static final String PATH = "/api/v1/dashboards/";
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
@@ -55,7 +55,7 @@ class ContentIT {
     TestingResources.createWarehouse(client, "development", namespace);
   }
 
-  /** Pods become ready, and the web app lets in whoever has the administrator's token. */
+  /** Marks the pods as ready and makes the web server accept the administrator's token. */
   private void serve() throws Exception {
     web.letInAdministrator(client, namespace);
     kubelet = new TestingKubelet(client, namespace);
@@ -100,7 +100,7 @@ class ContentIT {
   }
 
   @Test
-  void shouldWaitPolitelyThenApplyThenDelete() throws Exception {
+  void shouldWaitForTheWarehouseThenApplyThenDelete() throws Exception {
     // Given a resource without its Warehouse
     createDashboard();
     Eventually.holds(
@@ -108,7 +108,7 @@ class ContentIT {
             assertThat(condition(dashboard(), "ResolvedRefs").reason())
                 .isEqualTo("ReferenceNotFound"));
 
-    // When the Warehouse is there and takes no requests
+    // When the Warehouse exists but is not serving
     createWarehouse();
 
     // Then
@@ -120,7 +120,7 @@ class ContentIT {
         });
     assertThat(web.writes()).isEmpty();
 
-    // When it serves
+    // When the Warehouse is serving
     serve();
 
     // Then
@@ -131,7 +131,7 @@ class ContentIT {
     assertThat(dashboard().getStatus().url()).startsWith(web.address().toString());
     assertThat(dashboard().getMetadata().getFinalizers()).containsExactly("weir.dev/content");
 
-    // When it is deleted
+    // When the resource is deleted
     client.resource(dashboard()).delete();
 
     // Then
@@ -149,7 +149,7 @@ class ContentIT {
     Dashboard before = dashboard();
     double reconciles = operator.succeeded("Dashboard");
 
-    // When another operator looks at everything again
+    // When a new operator reconciles everything again
     operator.close();
     operator = new RunningOperator(controlPlane, namespace, TestingAddresses.ofWeb(web.address()));
     Eventually.holds(() -> assertThat(operator.succeeded("Dashboard")).isPositive());
@@ -162,7 +162,7 @@ class ContentIT {
   }
 
   @Test
-  void shouldTryAgainUntilTheWebAppAnswersAndApplyChanges() throws Exception {
+  void shouldRetryUntilTheWebServerRespondsAndApplyChanges() throws Exception {
     // Given
     web.setDown(true);
     createWarehouse();
@@ -196,14 +196,14 @@ class ContentIT {
   }
 
   @Test
-  void shouldKeepTheResourceUntilItsDeletionIsDone() throws Exception {
+  void shouldKeepTheFinalizerUntilDeletionSucceeds() throws Exception {
     // Given
     createWarehouse();
     serve();
     createDashboard();
     awaitReady();
 
-    // When it cannot be deleted there
+    // When the Warehouse cannot delete the content
     web.setDown(true);
     client.resource(dashboard()).delete();
     Eventually.holds(() -> assertThat(operator.succeeded("Dashboard")).isGreaterThan(1));
@@ -212,7 +212,7 @@ class ContentIT {
     assertThat(dashboard().getMetadata().getDeletionTimestamp()).isNotNull();
     assertThat(web.stored()).hasSize(1);
 
-    // When it can
+    // When the Warehouse recovers
     web.setDown(false);
 
     // Then
@@ -221,7 +221,7 @@ class ContentIT {
   }
 
   @Test
-  void shouldLetGoOfContentWhoseWarehouseIsGone() throws Exception {
+  void shouldRemoveTheFinalizerWhenTheWarehouseIsDeleted() throws Exception {
     // Given
     createWarehouse();
     serve();
@@ -246,7 +246,7 @@ class ContentIT {
   }
 
   @Test
-  void shouldSayWhatAConnectionIsWorthInThisVersion() throws Exception {
+  void shouldReportTheStatusOfAConnection() throws Exception {
     createWarehouse();
     serve();
     Connection connection =

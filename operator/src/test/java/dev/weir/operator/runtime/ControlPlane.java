@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A real API server with real controllers and no nodes, so that pods stay pending. One for all
- * tests of a JVM; it ends with the JVM. Where there can be none, the test is skipped and says why.
+ * A real API server with real controllers and no nodes, so pods stay pending. Shared by all tests
+ * in a JVM and stopped when it exits. If the host cannot run it, the test is skipped with a reason.
  */
 public final class ControlPlane implements AutoCloseable {
   private static final Path ROOT = Path.of(System.getProperty("weir.root", ".."));
@@ -38,7 +38,7 @@ public final class ControlPlane implements AutoCloseable {
     client = cluster.client();
   }
 
-  /** Started on first use. */
+  /** Returns the shared control plane, starting it on first use. */
   public static synchronized ControlPlane shared() {
     if (shared == null) {
       shared = new ControlPlane("op-" + ProcessHandle.current().pid());
@@ -48,12 +48,12 @@ public final class ControlPlane implements AutoCloseable {
     return shared;
   }
 
-  /** Another one, that the caller closes. It knows nothing of Weir. */
+  /** Starts a separate control plane without Weir's CRDs. The caller closes it. */
   public static ControlPlane bare() {
     return new ControlPlane("bare-" + ProcessHandle.current().pid());
   }
 
-  /** Every kind of Weir. */
+  /** Installs all Weir CRDs. */
   void installCrds() {
     Definitions.install(
         client,
@@ -71,17 +71,17 @@ public final class ControlPlane implements AutoCloseable {
             .toList());
   }
 
-  /** With all rights; closed with the control plane. */
+  /** Returns an administrator client that is closed with the control plane. */
   public KubernetesClient client() {
     return client;
   }
 
-  /** Another client with all rights, that the caller closes. */
+  /** Creates an administrator client. The caller closes it. */
   public KubernetesClient newClient() {
     return cluster.client();
   }
 
-  /** The administrator's kubeconfig. */
+  /** Returns the administrator's kubeconfig. */
   public Path kubeconfig() {
     return cluster.kubeconfig();
   }
@@ -92,7 +92,7 @@ public final class ControlPlane implements AutoCloseable {
     cluster.close();
   }
 
-  /** A new namespace of that name, made unique. */
+  /** Creates a namespace with a unique name based on {@code name}. */
   public String namespace(String name) {
     String unique =
         name.toLowerCase(Locale.ROOT) + "-" + UUID.randomUUID().toString().substring(0, 8);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How many requests of each method a client sends to an API server. Questions about its own rights,
- * which are sent by POST and store nothing, are counted apart.
+ * Counts a client's requests to the API server by HTTP method. Access reviews, which are POSTs that
+ * store nothing, are counted separately.
  */
 final class CountedRequests implements Interceptor {
   private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH", "DELETE");

@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
-/** Installs definitions of custom resources. */
+/** Installs CRDs. */
 public final class Definitions {
   private static final int PATIENCE_SECONDS = 60;
 
   private Definitions() {}
 
-  /** Applies all, and returns when the API server serves them. */
+  /** Applies the CRDs and waits until the API server serves them. */
   public static void install(
       KubernetesClient client, Collection<CustomResourceDefinition> definitions) {
     for (CustomResourceDefinition definition : definitions) {
@@ -28,7 +28,10 @@ public final class Definitions {
     }
   }
 
-  /** A definition has a status, but no conditions in it, until a controller has looked at it. */
+  /**
+   * Returns whether a CRD is established. Its status has no conditions until a controller has
+   * processed it.
+   */
   private static boolean isServed(CustomResourceDefinition definition) {
     return definition != null
         && definition.getStatus() != null

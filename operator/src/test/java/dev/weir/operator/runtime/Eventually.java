@@ -3,23 +3,23 @@ package dev.weir.operator.runtime;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Waits until an assertion holds, and fails with the assertion's own words when it never does. */
+/** Retries an assertion until it passes, and fails with the assertion's own message on timeout. */
 public final class Eventually {
-  /** Long, because a slow machine is no failure; what never comes still is one. */
+  /** Generous, so that a slow host does not fail a test. */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final long PAUSE_MILLIS = 100;
 
   private Eventually() {}
 
-  /** Something that fails until it holds. */
+  /** An assertion that is retried. */
   @FunctionalInterface
   public interface Assertion {
-    /** Throws while it does not hold. */
+    /** Throws if the assertion does not hold yet. */
     void check() throws Exception;
   }
 
-  /** Returns when it holds. */
+  /** Returns once the assertion passes. */
   public static void holds(Assertion assertion) throws Exception {
     Instant end = Instant.now().plus(PATIENCE);
     while (true) {

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A real API server takes every example, and what the chart makes for other tools, with no unknown
- * field. It has the definitions of those tools.
+ * Checks that a real API server accepts every example, and the chart's objects for third-party
+ * tools, with no unknown fields. The tools' CRDs are installed.
  */
 class ExamplesIT {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
@@ -59,7 +59,7 @@ class ExamplesIT {
         }
       }
     }
-    // The API server takes a moment to serve a kind that is new.
+    // The API server needs a moment before it serves a new kind.
     for (String group : groups) {
       Eventually.holds(() -> assertThat(client.getApiGroup(group)).isNotNull());
     }
@@ -80,7 +80,7 @@ class ExamplesIT {
         .toList();
   }
 
-  /** Nothing is stored; what would be said is said. */
+  /** Submits an object as a dry run, which validates it without storing it. */
   private static void offer(HasMetadata object) {
     object.getMetadata().setNamespace(namespace);
     GenericKubernetesResource offered =
@@ -90,7 +90,7 @@ class ExamplesIT {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void shouldBeTakenByTheApiServer(Path file) throws Exception {
+  void shouldBeAcceptedByTheApiServer(Path file) throws Exception {
     List<GenericKubernetesResource> documents = documents(file);
 
     assertThat(documents).isNotEmpty();
@@ -100,7 +100,8 @@ class ExamplesIT {
   }
 
   @Test
-  void shouldBringMonitorsAndRulesThatPrometheusTakes(@TempDir Path folder) throws Exception {
+  void shouldRenderMonitorsAndRulesThatMatchThePrometheusCrds(@TempDir Path folder)
+      throws Exception {
     List<HasMetadata> rendered =
         Helm.in(folder)
             .render(
@@ -118,9 +119,9 @@ class ExamplesIT {
     assertThat(rendered).hasSizeGreaterThan(9);
   }
 
-  /** So that the tests above can fail. */
+  /** Proves that the tests above can fail. */
   @Test
-  void shouldSeeAnUnknownField() throws IOException {
+  void shouldDetectAnUnknownField() throws IOException {
     for (String file : List.of("keda/scaledobject.yaml", "flux/operator.yaml")) {
       GenericKubernetesResource document =
           documents(EXAMPLES.resolve("kubernetes").resolve(file)).getFirst();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A release of the chart from its first installation to its removal, on a real API server. */
+/** Tests the lifecycle of a Helm release on a real API server, from installation to removal. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -42,7 +42,7 @@ class HelmReleaseIT {
   private static final String OPERATOR = "weir-operator";
   private static final String IN_OWN = "--namespace=" + OWN;
 
-  /** Of the operator, with the chart's defaults. */
+  /** The number of operator objects with the chart's default values. */
   private static final int OBJECTS = 12;
 
   @TempDir static Path folder;
@@ -92,7 +92,7 @@ class HelmReleaseIT {
         .require();
   }
 
-  /** The chart as a release before this one had it: without a field that this one knows. */
+  /** Returns a copy of the chart that simulates an earlier release by omitting a CRD field. */
   private static Path olderChart() throws IOException {
     Path older = folder.resolve("older");
     Path source = Path.of(Helm.chart());
@@ -111,10 +111,13 @@ class HelmReleaseIT {
     return older;
   }
 
-  /** Whatever it asks first and is not answered: it would only be as early again. */
+  /**
+   * The operator must wait instead of exiting if its first requests fail, because a restart would
+   * be just as early.
+   */
   @Test
   @Order(0)
-  void shouldWaitForItsKindsWhenItComesBeforeThem() throws Exception {
+  void shouldWaitForItsCrdsWhenStartedBeforeThem() throws Exception {
     try (OperatorProcess early = new OperatorProcess(controlPlane, "default", "early")) {
       Eventually.holds(() -> assertThat(early.log()).contains("/warehouses, will retry"));
 
@@ -131,7 +134,7 @@ class HelmReleaseIT {
 
   @Test
   @Order(1)
-  void shouldInstallTheOperatorWithItsKinds() throws Exception {
+  void shouldInstallTheOperatorWithItsCrds() throws Exception {
     String printed =
         helm.run("install", "weir", olderChart().toString(), IN_OWN, "--create-namespace");
 
@@ -157,13 +160,13 @@ class HelmReleaseIT {
     Warehouse lake = new Warehouse();
     lake.setMetadata(new ObjectMetaBuilder().withName("lake").withNamespace(DATA).build());
     lake.setSpec(GoldenYaml.in("warehouse", "development", Warehouse.class).getSpec());
-    // The API server takes a moment to serve a kind that is new.
+    // The API server needs a moment before it serves a new kind.
     Eventually.holds(() -> warehouse = client.resource(lake).create().getMetadata().getUid());
   }
 
   @Test
   @Order(2)
-  void shouldBringTheKindsUpToDateWithAnUpgrade() {
+  void shouldUpdateTheCrdsOnUpgrade() {
     assertThat(crd(Kind.WAREHOUSE).getSpec().getNames().getShortNames()).isNullOrEmpty();
     announced = announce();
 
@@ -175,7 +178,7 @@ class HelmReleaseIT {
     assertThat(lake()).isEqualTo(warehouse);
   }
 
-  /** Whom to trust and which path to ask, as the operator writes it. */
+  /** Writes the CA bundle and the secret path, as the operator does. */
   private WebhookClientConfig announce() {
     ValidatingWebhookConfiguration patch =
         Serialization.unmarshal(
@@ -219,7 +222,7 @@ class HelmReleaseIT {
 
   @Test
   @Order(3)
-  void shouldRefuseBadValuesAndChangeNothing() {
+  void shouldRejectInvalidValuesAndChangeNothing() {
     List<String> before = versions();
 
     assertThatThrownBy(
@@ -242,7 +245,7 @@ class HelmReleaseIT {
 
   @Test
   @Order(4)
-  void shouldTakeRightsAwayWithAnUpgradeToWatchedNamespaces() {
+  void shouldRevokePermissionsOnUpgradeToWatchedNamespaces() {
     helm.run(
         "upgrade",
         "weir",
@@ -275,7 +278,7 @@ class HelmReleaseIT {
 
   @Test
   @Order(5)
-  void shouldLeaveCustomResourcesAndNothingElse() {
+  void shouldRetainOnlyCustomResourcesOnUninstall() {
     String printed = helm.run("uninstall", "weir", IN_OWN);
 
     assertThat(printed).contains("These resources were kept due to the resource policy");
@@ -290,7 +293,7 @@ class HelmReleaseIT {
 
   @Test
   @Order(6)
-  void shouldComeBackToItsResources() {
+  void shouldAdoptExistingResourcesOnReinstall() {
     helm.run("install", "weir", Helm.chart(), IN_OWN);
 
     assertThat(ofOperator()).hasSize(OBJECTS);
@@ -298,10 +301,10 @@ class HelmReleaseIT {
     helm.run("uninstall", "weir", IN_OWN);
   }
 
-  /** As docs/install.md says. */
+  /** Follows the procedure in docs/install.md. */
   @Test
   @Order(7)
-  void shouldComeBackUnderAnotherNameWhenToldTo() {
+  void shouldReinstallUnderAnotherNameOnRequest() {
     String[] other = {"install", "other", Helm.chart(), IN_OWN};
     assertThatThrownBy(() -> helm.run(other))
         .hasMessageContaining("cannot be imported into the current release");
@@ -313,7 +316,9 @@ class HelmReleaseIT {
     helm.run("uninstall", "other", IN_OWN);
   }
 
-  /** As docs/install.md says for a change from the plain manifest to the chart. */
+  /**
+   * Follows the procedure in docs/install.md for migrating from the plain manifest to the chart.
+   */
   @Test
   @Order(8)
   void shouldTakeOverAnInstallationByPlainManifests() {

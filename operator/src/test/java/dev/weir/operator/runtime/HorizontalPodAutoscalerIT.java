@@ -25,22 +25,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A real HorizontalPodAutoscaler drives the scale subresource. It has nothing to measure here and
- * keeps the number within its bounds, which is enough to see who writes.
+ * Tests a real HorizontalPodAutoscaler on the scale subresource. It has no metrics here and only
+ * enforces its bounds, which is enough to show which controller writes the replica count.
  */
 @Tag("long")
 class HorizontalPodAutoscalerIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String NAME = "default";
 
-  /** The autoscaler looks every 15 seconds. */
+  /** The observation period. The autoscaler syncs every 15 seconds. */
   private static final Duration WATCHED = Duration.ofSeconds(40);
 
   private final ControlPlane controlPlane = ControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   @Test
-  void shouldBeTheOnlyOneThatScales() throws Exception {
+  void shouldLeaveScalingToTheHpa() throws Exception {
     String namespace = controlPlane.namespace("hpa");
     TestingResources.createWarehouse(client, "development", namespace);
     try (RunningOperator running =
@@ -66,7 +66,7 @@ class HorizontalPodAutoscalerIT {
         long end = System.nanoTime() + WATCHED.toNanos();
         boolean another = false;
         while (System.nanoTime() < end) {
-          // The operator has something to apply again and again.
+          // Make the operator apply repeatedly.
           patch(namespace, "{\"limits\":{\"concurrentQueriesMax\":" + (another ? 2 : 3) + "}}");
           another = !another;
           TimeUnit.SECONDS.sleep(10);
@@ -74,7 +74,7 @@ class HorizontalPodAutoscalerIT {
         autoscaler(namespace, 4, 5);
         Eventually.holds(() -> assertThat(replicasOf(deployment(namespace))).isEqualTo(4));
 
-        // Then nobody has set it back for a moment, when the watches have told all
+        // Then, once the watches have caught up, the replica count was never reverted
         Eventually.holds(() -> assertThat(asked.distinct()).endsWith(4));
         Eventually.holds(() -> assertThat(made.distinct()).endsWith(4));
         assertThat(asked.distinct()).containsExactly(1, 3, 4);
@@ -132,8 +132,8 @@ class HorizontalPodAutoscalerIT {
   }
 
   /**
-   * Every number that a field of the specification has had, as a watch tells of it. A watch that
-   * was interrupted may tell of the same again, so numbers are kept by generation.
+   * Records every value of a spec field from a watch. An interrupted watch may repeat events, so
+   * values are keyed by generation.
    */
   private static final class Numbers<T extends HasMetadata> implements Watcher<T>, AutoCloseable {
     private final Map<Long, Integer> seen = new ConcurrentSkipListMap<>();
@@ -155,7 +155,7 @@ class HorizontalPodAutoscalerIT {
       throw new AssertionError(cause);
     }
 
-    /** In order, without repetitions that follow each other. */
+    /** Returns the values in order, without consecutive duplicates. */
     List<Integer> distinct() {
       List<Integer> distinct = new ArrayList<>();
       for (Integer number : seen.values()) {

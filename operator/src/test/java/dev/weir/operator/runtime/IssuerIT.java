@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Warehouses whose certificates an issuer of cert-manager signs. */
+/** Tests Warehouses whose certificates are signed by a cert-manager issuer. */
 class IssuerIT {
   private final ControlPlane controlPlane = ControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();

@@ -10,7 +10,7 @@ import dev.weir.e2e.cluster.process.Command;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code kubectl weir}, found by kubectl itself, against one cluster. */
+/** Runs {@code kubectl weir} against a cluster, through kubectl's plugin discovery. */
 public final class KubectlWeir {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
 
@@ -22,7 +22,7 @@ public final class KubectlWeir {
     this.kubeconfig = kubeconfig;
   }
 
-  /** For the cluster of a kubeconfig. Where kubectl cannot be built, the test is skipped. */
+  /** Returns the plugin for a kubeconfig. Skips the test if kubectl is unavailable. */
   public static KubectlWeir of(Path kubeconfig) {
     List<String> missing = Preconditions.missingForClients();
     assumeTrue(
@@ -33,18 +33,18 @@ public final class KubectlWeir {
     return new KubectlWeir(binaries.kubectl(), kubeconfig);
   }
 
-  /** Runs it to its end; what it printed on both streams. Another exit code than 0 is an error. */
+  /** Runs the plugin and returns its combined output. Fails on a non-zero exit code. */
   public String run(String... arguments) {
     return command(arguments).run("run kubectl weir");
   }
 
-  /** The command, to be run otherwise. */
+  /** Returns the command without running it. */
   public Command command(String... arguments) {
     return Command.of(kubectl.toString(), "weir")
         .and(arguments)
         .with("PATH", kubectl.getParent() + ":" + ROOT + ":" + System.getenv("PATH"))
         .with("KUBECONFIG", kubeconfig.toString())
-        // What ./weir needs was built by the build that this test is part of.
+        // The build that runs this test has already built everything that ./weir needs.
         .with("WEIR_NO_BUILD", "1");
   }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The plugin against a real API server with nobody behind it. What needs pods, {@code sql} above
- * all, is in StackE2E.
+ * Tests the plugin against a real API server without running pods. StackE2E covers the commands
+ * that need pods, especially {@code sql}.
  */
 class KubectlWeirIT {
   private static ControlPlane controlPlane;
@@ -83,7 +83,7 @@ class KubectlWeirIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"status", "logs", "suspend", "resume", "sql", "explain", "lineage"})
-  void shouldTeachEveryCommand(String command) {
+  void shouldPrintHelpForEveryCommand(String command) {
     String help = plugin.run(command, "--help");
 
     assertThat(help).contains("kubectl weir " + command).contains("-n, --namespace NAME");
@@ -91,7 +91,7 @@ class KubectlWeirIT {
     assertThat(plugin.run()).contains("  " + command + " ");
   }
 
-  /** Arguments, exit code, and what is said. */
+  /** Each case lists the arguments, the exit code and the expected message. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -111,18 +111,18 @@ class KubectlWeirIT {
         "status --warehouse missing | 1 | there is no Warehouse missing",
         "suspend missing | 1 | there is no ComputeCluster missing"
       })
-  void shouldSayWhatToDoInstead(String arguments, int code, String next) {
+  void shouldSuggestTheNextStepOnErrors(String arguments, int code, String next) {
     String[] words = ("-n " + namespace + " " + arguments).split(" ");
 
     assertThatThrownBy(() -> plugin.run(words))
-        .hasMessageContaining("ended with " + code)
+        .hasMessageContaining("exited with code " + code)
         .hasMessageContaining("kubectl weir: ")
         .hasMessageContaining(next);
   }
 
   @Test
-  void shouldSayThatThereIsNoOperator() {
-    // What tests of installations have left in this cluster.
+  void shouldReportAMissingOperator() {
+    // Delete the operator Deployments that installation tests left in this cluster.
     client
         .apps()
         .deployments()
@@ -133,12 +133,12 @@ class KubectlWeirIT {
         .forEach(left -> client.resource(left).delete());
 
     assertThatThrownBy(() -> plugin.run("logs", "operator"))
-        .hasMessageContaining("ended with 1")
+        .hasMessageContaining("exited with code 1")
         .hasMessageContaining("Install it: docs/install.md");
   }
 
   @Test
-  void shouldShowAWarehouseAndWhyItIsAsItIs() {
+  void shouldShowAWarehouseWithItsConditions() {
     createWarehouse("lake", "True");
     createWarehouse("other", "False");
     createCluster("analysts", "lake");
@@ -155,7 +155,7 @@ class KubectlWeirIT {
   }
 
   @Test
-  void shouldFindTheOnlyWarehouseAndAskWhichOfSeveral() {
+  void shouldSelectTheOnlyWarehouseAndRequireANameForSeveral() {
     assertThatThrownBy(() -> plugin.run("status", "-n", namespace))
         .hasMessageContaining("there is no Warehouse in " + namespace)
         .hasMessageContaining("examples/kubernetes/quickstart");
@@ -170,7 +170,7 @@ class KubectlWeirIT {
   }
 
   @Test
-  void shouldPutAClusterToSleepAndWakeIt() {
+  void shouldSuspendAndResumeACluster() {
     createWarehouse("lake", "True");
     createCluster("analysts", "lake");
 
@@ -187,7 +187,7 @@ class KubectlWeirIT {
   }
 
   @Test
-  void shouldAskForLogsOfTheRightPods() {
+  void shouldRequestLogsFromTheMatchingPods() {
     createWarehouse("lake", "True");
     assertThatThrownBy(() -> plugin.run("logs", "gateway", "-n", namespace))
         .hasMessageContaining("Warehouse lake has no pods of gateway")
@@ -196,7 +196,7 @@ class KubectlWeirIT {
     client.resource(pod("foreign", "other", "gateway")).create();
     client.resource(pod("web", "lake", "web")).create();
 
-    // The pods wait for a node for ever: kubectl says so of each that it was asked for.
+    // The pods stay pending, and kubectl reports that for each selected pod.
     assertThat(plugin.run("logs", "gateway", "-n", namespace, "--ignore-errors"))
         .doesNotContain("foreign")
         .doesNotContain("web");
@@ -218,7 +218,7 @@ class KubectlWeirIT {
   }
 
   @Test
-  void shouldAskForATokenThatMayBeRead() {
+  void shouldRequireAReadableToken() {
     createWarehouse("lake", "True");
 
     assertThatThrownBy(() -> plugin.run("sql", "SELECT 1", "-n", namespace))

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Many dashboards on a real API server; the web app keeps what it is given. */
+/** Tests many dashboards on a real API server, with a fake web server that stores them. */
 class ManyDashboardsIT {
   private static final int MANY =
       System.getProperty("weir.tests.excluded", "").equals("long") ? 100 : 1000;
@@ -48,7 +48,7 @@ class ManyDashboardsIT {
       assertThat(web.writes()).hasSize(MANY).doesNotHaveDuplicates();
       Map<String, String> before = versions(namespace);
 
-      // When another operator looks at all of them
+      // When a new operator reconciles all dashboards
       CountedRequests second = new CountedRequests();
       long begun = System.nanoTime();
       try (RunningOperator operator = operator(namespace, web, second)) {
@@ -85,7 +85,7 @@ class ManyDashboardsIT {
 
   private void serve(String namespace, TestingWeb web) throws Exception {
     web.letInAdministrator(client, namespace);
-    // The Warehouse serves as soon as the first of them is there.
+    // The first dashboard becomes ready as soon as the Warehouse is serving.
     client.resource(dashboard(0)).inNamespace(namespace).create();
     awaitReady(namespace, 1);
   }

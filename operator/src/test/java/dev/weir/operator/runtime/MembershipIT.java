@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A catalog whose members are real, and pods that are said to be ready. */
+/** Tests meta group membership with real members and pods that are only marked as ready. */
 class MembershipIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String NAME = "local";
@@ -202,7 +202,7 @@ class MembershipIT {
   }
 
   @Test
-  void shouldLoseNothingWhenSomebodyScalesTheCatalogAway() throws Exception {
+  void shouldLoseNoDataWhenMetaIsScaledDownExternally() throws Exception {
     // Given
     awaitReadyWith(1);
     scale(3);
@@ -210,7 +210,7 @@ class MembershipIT {
     write("kept");
     List<String> members = catalog.peers(0);
 
-    // When nobody heals it
+    // When the operator is paused and cannot revert the change
     pause("\"true\"");
     Eventually.holds(() -> assertThat(condition("Reconciling").reason()).isEqualTo("Paused"));
     client.apps().statefulSets().inNamespace(namespace).withName(NAME + "-meta").scale(0);
@@ -231,7 +231,7 @@ class MembershipIT {
         .patch(MERGE, "{\"metadata\":{\"annotations\":{\"weir.dev/paused\":" + value + "}}}");
   }
 
-  /** Of which pods there are claims. */
+  /** Returns the ordinals of the pods that have a claim. */
   private List<Integer> disks() {
     WarehouseNames names = new WarehouseNames(namespace, NAME);
     return IntStream.range(0, 5)
@@ -264,7 +264,7 @@ class MembershipIT {
 
   @Test
   @Tag("long")
-  void shouldTakeInAMemberThatLostItsDiskAndNeverFoundASecondGroup() throws Exception {
+  void shouldReadmitAMemberThatLostItsVolumeAndNeverBootstrapASecondGroup() throws Exception {
     // Given
     awaitReadyWith(1);
     scale(3);
@@ -272,7 +272,7 @@ class MembershipIT {
     write("kept");
     Set<String> before = new HashSet<>(catalog.peers(1));
 
-    // When the founder's own disk is lost with its pod
+    // When the founder loses both its pod and its volume
     kubelet.breakDown(NAME + "-meta-0");
     catalog.loseDisk(0);
     awaitReadyMembers(2);
@@ -319,12 +319,12 @@ class MembershipIT {
   }
 
   @Test
-  void shouldWriteNothingWhileEverythingIsAsItShouldBe() throws Exception {
+  void shouldWriteNothingInSteadyState() throws Exception {
     // Given
     awaitReadyWith(1);
     Map<String, String> versions = versions();
 
-    // When a new operator looks at everything
+    // When a new operator reconciles everything
     operator.close();
     operator = new RunningOperator(controlPlane, namespace, catalog.addresses());
     Eventually.holds(() -> assertThat(operator.succeeded("Warehouse")).isPositive());

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The operator as a process of its own, as its image starts it. */
+/** Runs the operator as a separate process, as its image does. */
 final class OperatorProcess implements AutoCloseable {
   private static final Path APP = Path.of("target", "quarkus-app", "quarkus-run.jar");
 
@@ -27,7 +27,7 @@ final class OperatorProcess implements AutoCloseable {
     this(controlPlane, namespace, pod, null);
   }
 
-  /** With a webhook. */
+  /** Starts the operator with a webhook. */
   OperatorProcess(
       ControlPlane controlPlane, String namespace, String pod, @Nullable WebhookConfig webhook)
       throws IOException {
@@ -58,24 +58,24 @@ final class OperatorProcess implements AutoCloseable {
     process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }
 
-  /** The answer to a GET: status and body. */
+  /** Sends a GET request to the operator. */
   HttpResponse<String> get(String path) throws IOException, InterruptedException {
     return http.send(
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /** What it has printed. */
+  /** Returns the process output so far. */
   String log() throws IOException {
     return Files.readString(log);
   }
 
-  /** As a power cut of its machine. */
+  /** Kills the process, simulating a power failure. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
-  /** As a kubelet stops it; its exit code. */
+  /** Stops the process gracefully, as a kubelet does, and returns its exit code. */
   int stop() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(60, TimeUnit.SECONDS)) {

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import org.junit.jupiter.api.Test;
 
-/** Two processes of which one leads. */
+/** Tests leader election with two operator processes. */
 class OperatorProcessIT {
   private final ControlPlane controlPlane = ControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
@@ -37,7 +37,7 @@ class OperatorProcessIT {
     try (OperatorProcess first = new OperatorProcess(controlPlane, namespace, "first")) {
       Eventually.holds(() -> assertThat(holder(namespace)).isEqualTo("first"));
       try (OperatorProcess second = new OperatorProcess(controlPlane, namespace, "second")) {
-        // Then both are ready, though one leads
+        // Then both are ready, although only one is the leader
         for (OperatorProcess process : new OperatorProcess[] {first, second}) {
           Eventually.holds(
               () -> {
@@ -46,7 +46,7 @@ class OperatorProcessIT {
               });
         }
 
-        // And the leader reconciles, and counts it
+        // And the leader reconciles and counts the reconcile
         TestingResources.createWarehouse(client, "development", namespace);
         Eventually.holds(() -> assertThat(webReplicas(namespace)).isEqualTo(1));
         Eventually.holds(
@@ -59,7 +59,7 @@ class OperatorProcessIT {
         assertThat(second.get("/metrics").body())
             .doesNotContain("weir_operator_reconciles_total{kind=\"Warehouse\"");
 
-        // When it is gone without a word
+        // When the leader is killed
         first.kill();
         client
             .resources(Warehouse.class)
@@ -67,7 +67,7 @@ class OperatorProcessIT {
             .withName("local")
             .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"web\":{\"replicas\":2}}}");
 
-        // Then the other one goes on
+        // Then the standby takes over
         Eventually.holds(() -> assertThat(holder(namespace)).isEqualTo("second"));
         Eventually.holds(() -> assertThat(webReplicas(namespace)).isEqualTo(2));
         assertThat(second.stop()).isIn(0, 143);
@@ -76,14 +76,14 @@ class OperatorProcessIT {
   }
 
   @Test
-  void shouldAnswerTheApiServer() throws Exception {
+  void shouldServeAdmissionReviews() throws Exception {
     String namespace = controlPlane.namespace("asked");
     try (TestingWebhook webhook = new TestingWebhook(client, namespace);
         OperatorProcess process =
             new OperatorProcess(controlPlane, namespace, "asked", webhook.config())) {
       webhook.awaitAsked();
 
-      // The door for metrics may open after the one for the API server.
+      // The metrics endpoint may start after the webhook server.
       Eventually.holds(
           () ->
               assertThat(process.get("/metrics").body())

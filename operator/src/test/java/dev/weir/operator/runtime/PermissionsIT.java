@@ -47,17 +47,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The rights that an installation gives the operator are enough for all that it does, and it uses
- * every one of them.
+ * Checks that the installed RBAC rules are sufficient for the operator, and that it uses every one
+ * of them.
  */
 class PermissionsIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
   /**
-   * Rights that no request of this test uses: a plugin that some API servers have checks the first
-   * two; the election refuses to begin without the third; no disk grows here, as one needs a
-   * storage class that lets it; and content is read again only after somebody else has changed it
-   * at the same moment.
+   * Permissions that no request in this test uses. An admission plugin in some API servers checks
+   * the first two. Leader election does not start without the third. No volume is expanded here,
+   * because that needs a suitable storage class. Content is re-read only after a concurrent
+   * modification.
    */
   private static final Set<String> WITHOUT_REQUEST =
       Stream.concat(
@@ -72,7 +72,7 @@ class PermissionsIT {
                   .map(kind -> "weir.dev/" + kind.plural() + " get"))
           .collect(Collectors.toSet());
 
-  /** What one may do oneself: open to everybody who is authenticated. */
+  /** Self-reviews, which every authenticated user may create. */
   private static final Set<String> OWN_RIGHTS =
       Set.of(
           "authorization.k8s.io/selfsubjectrulesreviews create",
@@ -84,7 +84,7 @@ class PermissionsIT {
   @TempDir Path folder;
 
   @Test
-  void shouldNeedExactlyTheRightsThatItIsGiven() throws Exception {
+  void shouldUseExactlyThePermissionsThatItIsGranted() throws Exception {
     // Given an installation for one namespace
     String namespace = controlPlane.namespace("rights");
     String own = namespace + "-system";
@@ -105,7 +105,7 @@ class PermissionsIT {
     URI webhook = URI.create("https://127.0.0.1:" + TestingPorts.findFree());
     for (HasMetadata object : InstallManifest.of(settings)) {
       if (object instanceof ValidatingWebhookConfiguration configuration) {
-        // No pod listens behind the Service that it names.
+        // No pod backs the Service that the webhook configuration references.
         configuration
             .getWebhooks()
             .forEach(
@@ -133,7 +133,7 @@ class PermissionsIT {
             plain.scaleDownWindow(),
             plain.npmRegistry(),
             new WebhookConfig("127.0.0.1", webhook.getPort(), webhook));
-    // A Secret that is of no use, to be made anew.
+    // An invalid Secret, which the operator must replace.
     admin
         .resource(
             new SecretBuilder()
@@ -144,7 +144,7 @@ class PermissionsIT {
                 .build())
         .create();
 
-    // When it does all that it does
+    // When the operator performs every kind of operation
     WarehouseNames names = new WarehouseNames(namespace, "team");
     try (TestingWeb web = new TestingWeb();
         TestingCatalog catalog = new TestingCatalog(admin, namespace, "team", folder);
@@ -184,9 +184,9 @@ class PermissionsIT {
     assertThat(used).containsExactlyInAnyOrderElementsOf(given);
   }
 
-  /** Whoever deletes a namespace deletes the Role in it before what has finalizers. */
+  /** Deleting a namespace deletes its Role before the resources that have finalizers. */
   @Test
-  void shouldLetAWatchedNamespaceGoAndStartWithoutIt() throws Exception {
+  void shouldNotBlockNamespaceDeletionAndStartWithoutTheNamespace() throws Exception {
     // Given an installation for two namespaces
     String gone = controlPlane.namespace("gone");
     String stays = controlPlane.namespace("stays");
@@ -220,7 +220,7 @@ class PermissionsIT {
       Eventually.holds(() -> assertThat(admin.namespaces().withName(gone).get()).isNull());
     }
 
-    // When it starts again
+    // When the operator restarts
     try (RunningOperator operator = operator(own, gone, stays)) {
       dashboard(stays);
 
@@ -253,7 +253,7 @@ class PermissionsIT {
         .create();
   }
 
-  /** Until the operator has looked at it, and so wants to see it go. */
+  /** Waits until the operator has reconciled the dashboard and added its finalizer. */
   private void awaitDashboard(String namespace) throws Exception {
     Eventually.holds(
         () -> {
@@ -264,7 +264,7 @@ class PermissionsIT {
         });
   }
 
-  /** Afterwards the API server asks the operator. */
+  /** Waits until the operator has registered its webhook with the API server. */
   private void awaitAnnouncement(String own) throws Exception {
     Eventually.holds(
         () -> {
@@ -282,7 +282,7 @@ class PermissionsIT {
         .withName(WebhookObjects.configuration(own));
   }
 
-  /** A client with the rights of the operator's ServiceAccount and no others. */
+  /** Returns a client with only the permissions of the operator's ServiceAccount. */
   private KubernetesClient limited(String own, RecordedRequests requests) {
     String token =
         admin
@@ -307,7 +307,7 @@ class PermissionsIT {
         .build();
   }
 
-  /** A Warehouse whose certificates the operator only asks for. */
+  /** Reconciles a Warehouse whose certificates are requested from cert-manager. */
   private void issue(String namespace) throws Exception {
     try (TestingIssuer issuer = new TestingIssuer(admin)) {
       var resource = admin.resource(IssuerIT.warehouse(namespace));
@@ -317,7 +317,7 @@ class PermissionsIT {
     }
   }
 
-  /** Makes, changes and deletes something of everything. */
+  /** Creates, updates and deletes a resource of every kind. */
   private void live(String namespace, TestingWeb web) throws Exception {
     admin
         .resource(
@@ -351,7 +351,7 @@ class PermissionsIT {
                 .isNotNull());
   }
 
-  /** A node is added, and goes again when the catalog says that it has nothing to do. */
+  /** Adds a node, which is removed again once meta reports that it is idle. */
   private void scale(String namespace, TestingGateway gateway, TestingNodes nodes)
       throws Exception {
     create("autoscaling", "scaled", namespace);
@@ -370,7 +370,10 @@ class PermissionsIT {
     }
   }
 
-  /** Somebody makes more pods of the catalog than there are members. */
+  /**
+   * Scales the meta StatefulSet beyond the group's size, so that the operator deletes the extra
+   * claims.
+   */
   private void release(String namespace) throws Exception {
     var pods = admin.apps().statefulSets().inNamespace(namespace).withName("team-meta");
     int members = pods.require().getSpec().getReplicas();
@@ -452,7 +455,7 @@ class PermissionsIT {
     }
   }
 
-  /** What is wanted no more the operator deletes itself. */
+  /** Makes the operator prune objects that are no longer desired. */
   private void prune(String namespace) throws Exception {
     admin
         .resources(Warehouse.class)

@@ -112,8 +112,8 @@ class PolledStatusIT {
 
   @Test
   @Tag("long")
-  void shouldFollowTheRowCountAndWriteNothingWhileItStays() throws Exception {
-    // Given a table that is as specified
+  void shouldFollowTheRowCountAndWriteNothingWhileItIsUnchanged() throws Exception {
+    // Given a table that matches its spec
     String path = "/api/v1/catalog/default/it";
     Serialization.unmarshal(
             """

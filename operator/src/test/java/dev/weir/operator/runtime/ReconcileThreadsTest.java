@@ -12,8 +12,8 @@ class ReconcileThreadsTest {
   private final List<String> ended = new CopyOnWriteArrayList<>();
 
   @Test
-  void shouldEndWhatRunsAndDropTheRest() throws Exception {
-    // Given one that runs and one that waits
+  void shouldFinishRunningReconcilesAndDiscardQueuedOnes() throws Exception {
+    // Given one running and one queued reconcile
     ReconcileThreads threads = new ReconcileThreads(1);
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);

@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a client asked of an API server, as RBAC names it: {@code group/resource verb}. */
+/** Records a client's requests to the API server in RBAC terms: {@code group/resource verb}. */
 final class RecordedRequests implements Interceptor {
-  /** Which kinds there are, everybody who is authenticated may ask. */
+  /** Matches discovery requests, which every authenticated user may make. */
   private static final Pattern DISCOVERY = Pattern.compile("/apis/[^/]+/[^/]+");
 
   private static final Pattern PATH =
@@ -38,7 +38,7 @@ final class RecordedRequests implements Interceptor {
       HttpRequest request,
       HttpResponse<?> response,
       AsyncBody.Consumer<java.util.List<java.nio.ByteBuffer>> consumer) {
-    // A patch that made the object needs the right to create it.
+    // A patch that creates the object also requires the create permission.
     if (request.method().equals("PATCH") && response.code() == 201) {
       record(request, "create");
     }

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an API server warns of, as kubectl prints it. */
+/** Records the API server's warnings, which kubectl would print. */
 final class RecordedWarnings implements Interceptor {
   private final List<String> warnings = new ArrayList<>();
 
@@ -20,7 +20,7 @@ final class RecordedWarnings implements Interceptor {
     warnings.addAll(response.headers("Warning"));
   }
 
-  /** All since the last call. */
+  /** Returns and clears the recorded warnings. */
   synchronized List<String> take() {
     List<String> taken = List.copyOf(warnings);
     warnings.clear();

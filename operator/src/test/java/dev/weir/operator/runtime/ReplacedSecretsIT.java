@@ -107,7 +107,7 @@ class ReplacedSecretsIT {
     return client.secrets().inNamespace(namespace).withName(name);
   }
 
-  /** The workloads that were rolled for a Secret, with the annotation that did it. */
+  /** Returns the workloads that were restarted for a Secret, each with its revision annotation. */
   private Map<String, String> revisions() {
     Map<String, String> revisions = new TreeMap<>();
     client

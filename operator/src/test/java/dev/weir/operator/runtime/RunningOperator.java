@@ -14,23 +14,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The operator in this JVM, for the resources of one namespace. */
+/** Runs the operator in this JVM for the resources of one namespace. */
 public final class RunningOperator implements AutoCloseable {
   private final KubernetesClient client;
   private final WeirOperator operator;
   private final CollectorRegistry registry = new CollectorRegistry();
 
-  /** Starts it with a client of its own. */
+  /** Starts the operator with its own client. */
   public RunningOperator(ControlPlane controlPlane, String namespace, Addresses addresses) {
     this(controlPlane.newClient(), config(namespace), addresses);
   }
 
-  /** Starts it with that client, which it closes. */
+  /** Starts the operator with the given client, which it closes. */
   public RunningOperator(KubernetesClient client, OperatorConfig config, Addresses addresses) {
     this(client, config, addresses, InstantSource.system());
   }
 
-  /** The same with another clock for certificates. */
+  /** Starts the operator with a custom clock for certificates. */
   RunningOperator(
       KubernetesClient client, OperatorConfig config, Addresses addresses, InstantSource clock) {
     this.client = client;
@@ -65,7 +65,7 @@ public final class RunningOperator implements AutoCloseable {
         null);
   }
 
-  /** With a webhook, as the operator whose own namespace that is. */
+  /** Returns the configuration of an operator that runs in {@code namespace} with a webhook. */
   static OperatorConfig config(String namespace, @Nullable WebhookConfig webhook) {
     OperatorConfig plain = config(namespace);
     return new OperatorConfig(
@@ -84,7 +84,7 @@ public final class RunningOperator implements AutoCloseable {
         webhook);
   }
 
-  /** Reconciles of a kind that ended well. */
+  /** Returns the number of successful reconciles of a kind. */
   public double succeeded(String kind) {
     Double count =
         registry.getSampleValue(
@@ -94,7 +94,7 @@ public final class RunningOperator implements AutoCloseable {
     return count == null ? 0 : count;
   }
 
-  /** Requests about a kind that its webhook answered so. */
+  /** Returns the number of admission reviews of a kind with the given outcome. */
   public double admissions(String kind, String outcome) {
     Double count =
         registry.getSampleValue(
@@ -104,7 +104,7 @@ public final class RunningOperator implements AutoCloseable {
     return count == null ? 0 : count;
   }
 
-  /** Whether it exports that the last run of a resource failed. */
+  /** Returns whether the operator exports a failed last run for the resource. */
   public boolean exportsFailedRun(String kind, String namespace, String name) {
     return registry.getSampleValue(
             "weir_operator_last_run_failed",
@@ -113,12 +113,12 @@ public final class RunningOperator implements AutoCloseable {
         != null;
   }
 
-  /** Objects that it has applied or deleted. */
+  /** Returns the number of objects applied or deleted. */
   public double writes() {
     return written().values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
-  /** The same by kind and what was done to it. */
+  /** Returns the number of writes by kind and operation. */
   Map<String, Double> written() {
     return Collections.list(
             registry.filteredMetricFamilySamples(Set.of("weir_operator_writes_total")))
@@ -129,7 +129,7 @@ public final class RunningOperator implements AutoCloseable {
                 sample -> String.join(" ", sample.labelValues), sample -> sample.value));
   }
 
-  /** Whether its caches are filled. */
+  /** Returns whether the informer caches are synced. */
   public boolean isReady() {
     return operator.isReady();
   }

@@ -24,15 +24,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The API server's verdict on every fixture is the one that crds gives. {@code refused-*} is what
- * only Weir sees: the API server takes it.
+ * Checks that the API server validates every fixture as the crds module does. The {@code refused-*}
+ * fixtures have errors that only Weir detects, so the API server accepts them.
  */
 class SchemaFixturesIT {
   private static final Path FOLDER = Path.of("../crds/src/test/resources/fixtures");
 
   private static final String EXPECT = "# expect: ";
 
-  /** Every message of every rule in the schemas. */
+  /** The messages of all CEL rules in the schemas. */
   private static final Set<String> RULES = rules();
 
   private static ControlPlane controlPlane;
@@ -64,7 +64,7 @@ class SchemaFixturesIT {
 
   @ParameterizedTest
   @MethodSource("fixtures")
-  void shouldJudgeAsTheFixtureSays(Path file) throws IOException {
+  void shouldValidateEachFixtureAsExpected(Path file) throws IOException {
     // Given
     List<String> broken = rulesBroken(file);
     String name = file.getFileName().toString();
@@ -93,8 +93,8 @@ class SchemaFixturesIT {
   }
 
   /**
-   * The messages of rules that the fixture expects. None where it has other mistakes too: the API
-   * server then evaluates no rule.
+   * Returns the messages of the rules that the fixture expects to violate. Empty if it also has
+   * schema errors, because the API server then evaluates no rules.
    */
   private static List<String> rulesBroken(Path file) throws IOException {
     List<String> expected =

@@ -5,24 +5,24 @@ import dev.weir.operator.component.WarehouseNames;
 import java.net.URI;
 import java.util.List;
 
-/** Every part of every Warehouse is on loopback. */
+/** Resolves every component of every Warehouse to loopback. */
 record TestingAddresses(
     List<HostPort> metaServices, List<HostPort> metaLogs, URI web, List<HostPort> gateways)
     implements Addresses {
 
-  /** With a web app and no catalog. */
+  /** Returns addresses with a web server and no meta group. */
   static TestingAddresses ofWeb(URI web) {
     HostPort nobody = new HostPort("127.0.0.1", 1);
     List<HostPort> nobodies = List.of(nobody, nobody, nobody, nobody, nobody);
     return new TestingAddresses(nobodies, nobodies, web, List.of());
   }
 
-  /** The same with a web app. */
+  /** Returns a copy with a web server. */
   TestingAddresses withWeb(URI other) {
     return new TestingAddresses(metaServices, metaLogs, other, gateways);
   }
 
-  /** The same with a gateway. */
+  /** Returns a copy with a gateway. */
   TestingAddresses withGateway(HostPort gateway) {
     return new TestingAddresses(metaServices, metaLogs, web, List.of(gateway));
   }

@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The members of a Warehouse's catalog for real, in this JVM: one for each pod that its StatefulSet
- * asks for, started and stopped as a kubelet would, on ports of loopback.
+ * Runs real meta members in this JVM on loopback ports. Starts and stops one per replica of the
+ * meta StatefulSet, as a kubelet would.
  */
 final class TestingCatalog implements AutoCloseable {
   private static final int MEMBERS_MAX = 5;
@@ -65,25 +65,25 @@ final class TestingCatalog implements AutoCloseable {
         List.copyOf(services), List.copyOf(logs), URI.create("http://127.0.0.1:1"), List.of());
   }
 
-  /** The members that the group has, as the member of that ordinal knows them. */
+  /** Returns the group's members as seen by the member with this ordinal. */
   synchronized List<String> peers(int ordinal) {
     MetaNode node = nodes.get(ordinal);
     return node == null ? List.of() : List.copyOf(node.status().peerIds());
   }
 
-  /** The settings that the operator has stored. */
+  /** Returns the settings that the operator has stored. */
   synchronized WarehouseSettings settings() {
     assertThat(nodes).containsKey(0);
     return MetaServiceGrpc.newBlockingStub(nodes.get(0).inProcessChannel())
         .getWarehouseSettings(GetWarehouseSettingsRequest.getDefaultInstance());
   }
 
-  /** How many members run. */
+  /** Returns the number of running members. */
   synchronized int running() {
     return nodes.size();
   }
 
-  /** The disk of a pod is lost with it; another pod is made at once. */
+  /** Simulates the loss of a pod and its volume. A replacement starts immediately. */
   synchronized void loseDisk(int ordinal) throws IOException {
     nodes.remove(ordinal).close();
     Path disk = disk(ordinal);
@@ -100,7 +100,7 @@ final class TestingCatalog implements AutoCloseable {
         Thread.sleep(PAUSE_MILLIS);
         follow();
       } catch (KubernetesClientException e) {
-        // the API server was slow, or this is being closed; looked at again in a moment
+        // the API server was slow or the fixture is closing; retry shortly
       } catch (InterruptedException e) {
         return;
       } catch (IOException e) {
@@ -130,7 +130,7 @@ final class TestingCatalog implements AutoCloseable {
     }
   }
 
-  /** Whether somebody has deleted the claim, which Kubernetes does when its pod has gone. */
+  /** Returns whether the member's claim was deleted, which takes effect once its pod is gone. */
   private boolean isReleased(int ordinal) {
     PersistentVolumeClaim claim =
         client

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The queue of a gateway and what it tells the operator, for real; its queries run as long as the
- * test wants, on no node.
+ * A gateway's real admission queue and demand service. Its queries run on no node, for as long as
+ * the test wants.
  */
 final class TestingGateway implements AutoCloseable {
   private static final int PLACES = 1_000;
@@ -37,9 +37,9 @@ final class TestingGateway implements AutoCloseable {
   private final Server server;
 
   /**
-   * @param cluster whose queue it has
-   * @param token of the Warehouse's parts, asked for with each call
-   * @param tls of the Warehouse's gateways
+   * @param cluster the cluster whose queue the gateway holds
+   * @param token supplies the components' token on each call
+   * @param tls the TLS configuration of the Warehouse's gateways
    */
   TestingGateway(String cluster, Supplier<PartToken> token, PartTls tls) throws IOException {
     Cluster only = new Cluster(cluster, admission, new NoRunner(), () -> 1);
@@ -66,7 +66,7 @@ final class TestingGateway implements AutoCloseable {
     return new HostPort("127.0.0.1", server.getPort());
   }
 
-  /** That many queries run from now on. */
+  /** Sets the number of running queries. */
   synchronized void run(int queries) throws InterruptedException {
     while (running.size() < queries) {
       running.push(admission.enter("ada", null, () -> TimeUnit.SECONDS.toNanos(1)));

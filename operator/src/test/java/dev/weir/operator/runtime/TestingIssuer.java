@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What cert-manager is for the operator: a kind of the API server while this is open, and Secrets
- * with certificates of an authority, made when the test wants.
+ * A stand-in for cert-manager. Installs the Certificate CRD while it is open, and issues Secrets
+ * signed by a test CA on demand.
  */
 final class TestingIssuer implements AutoCloseable {
   private static final String CRD = "certificates.cert-manager.io";
@@ -39,7 +39,7 @@ final class TestingIssuer implements AutoCloseable {
   private final CertificateAuthority authority =
       CertificateAuthority.create("issuer", Instant.now(), Duration.ofDays(1));
 
-  /** Installs the kind. */
+  /** Installs the CRD. */
   TestingIssuer(KubernetesClient client) {
     this.client = client;
     Definitions.install(
@@ -76,12 +76,12 @@ final class TestingIssuer implements AutoCloseable {
     return client.apiextensions().v1().customResourceDefinitions().withName(CRD);
   }
 
-  /** What it was asked for. */
+  /** Returns the requested Certificates. */
   List<GenericKubernetesResource> certificates(String namespace) {
     return client.genericKubernetesResources(CERTIFICATES).inNamespace(namespace).list().getItems();
   }
 
-  /** Issues what it was asked for. */
+  /** Issues a Secret for each requested Certificate. */
   void issue(String namespace) {
     for (GenericKubernetesResource certificate : certificates(namespace)) {
       String name = certificate.get("spec", "secretName");
@@ -112,7 +112,7 @@ final class TestingIssuer implements AutoCloseable {
     }
   }
 
-  /** Takes the kind away. */
+  /** Deletes the CRD. */
   @Override
   public void close() {
     definition(client).delete();

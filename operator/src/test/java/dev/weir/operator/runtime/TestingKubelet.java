@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Says of every pod in a namespace that it runs and is ready, as a node would: the controllers then
- * count them, and what they count the operator sees. Nothing runs.
+ * Marks every pod in a namespace as running and ready, without running anything. The workload
+ * controllers then count the pods, and the operator sees their counts.
  */
 public final class TestingKubelet implements AutoCloseable {
   private static final long PAUSE_MILLIS = 100;
@@ -26,19 +26,19 @@ public final class TestingKubelet implements AutoCloseable {
   private final Thread thread;
   private volatile boolean stopped;
 
-  /** Begins at once. */
+  /** Starts immediately. */
   public TestingKubelet(KubernetesClient client, String namespace) {
     this.client = client;
     this.pods = client.pods().inNamespace(namespace).inform();
     this.thread = Thread.ofVirtual().name("testing-kubelet").start(this::run);
   }
 
-  /** Pods whose name begins so are not ready from now on. */
+  /** Marks pods whose name starts with the prefix as not ready from now on. */
   public void breakDown(String prefix) {
     broken.add(prefix);
   }
 
-  /** Takes {@link #breakDown} back. */
+  /** Reverts {@link #breakDown}. */
   public void repair(String prefix) {
     broken.remove(prefix);
   }
@@ -54,7 +54,7 @@ public final class TestingKubelet implements AutoCloseable {
         Thread.sleep(PAUSE_MILLIS);
         pods.getStore().list().forEach(this::tell);
       } catch (KubernetesClientException e) {
-        // a pod was gone or changed meanwhile; looked at again in a moment
+        // a pod was deleted or modified concurrently; retry shortly
       } catch (InterruptedException e) {
         return;
       }

@@ -18,8 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The nodes of one cluster as a real catalog knows them: one for each of its pods, which run
- * nothing. Not thread-safe.
+ * Registers a fake compute node in a real meta group for each pod of a cluster. Not thread-safe.
  */
 final class TestingNodes implements AutoCloseable {
   private static final int LEASE_MILLIS = 5_000;
@@ -59,7 +58,7 @@ final class TestingNodes implements AutoCloseable {
         .getItems();
   }
 
-  /** From now on so many queries run on the node with that address. */
+  /** Sets the number of running queries on the node with this address. */
   void runs(String address, int queries) {
     running.put(address, queries);
   }
@@ -86,7 +85,7 @@ final class TestingNodes implements AutoCloseable {
     }
   }
 
-  /** What the catalog tells gateways. */
+  /** Returns the nodes that meta lists for gateways. */
   List<ComputeNode> listed() {
     return meta()
         .listNodes(ListNodesRequest.newBuilder().setCluster(cluster).build())

@@ -6,7 +6,7 @@ import dev.weir.operator.GoldenYaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
-/** Resources of the golden files, on an API server. */
+/** Creates the resources of the golden files on an API server. */
 final class TestingResources {
   private TestingResources() {}
 

@@ -23,23 +23,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** TLS of parts that run in this JVM, out of the Secrets that the operator makes. */
+/**
+ * Builds the TLS configuration of in-process components from the Secrets that the operator
+ * generates.
+ */
 public final class TestingTls {
   private TestingTls() {}
 
-  /** With the certificate of that part's pods. */
+  /** Returns the TLS configuration of a component's pods. */
   public static PartTls of(KubernetesClient client, WarehouseNames names, String part) {
     return new PartTls(() -> identity(secret(client, names, names.tlsSecret(part))));
   }
 
-  /** With the certificate of that part's pods, for somebody who trusts one authority alone. */
+  /** Returns the TLS configuration of a component's pods, trusting only the given CA. */
   public static PartTls trusting(
       KubernetesClient client, WarehouseNames names, String part, X509Certificate authority) {
     TlsIdentity own = identity(secret(client, names, names.tlsSecret(part)));
     return new PartTls(() -> new TlsIdentity(own.chain(), own.key(), List.of(authority)));
   }
 
-  /** With one of the same authority that is good for a name and for loopback. */
+  /**
+   * Returns a TLS configuration with a certificate from the same CA that is valid for a name and
+   * for loopback.
+   */
   static PartTls onLoopback(KubernetesClient client, WarehouseNames names, String name) {
     Map<Map<String, String>, TlsIdentity> issued = new ConcurrentHashMap<>();
     return new PartTls(
@@ -64,7 +70,7 @@ public final class TestingTls {
     return new TlsIdentity(List.of(credential.certificate()), credential.key(), bundle);
   }
 
-  /** The identity that a pod would have mounted. */
+  /** Returns the identity that a pod would mount from this Secret data. */
   static TlsIdentity identity(Map<String, String> data) {
     return new TlsIdentity(
         certificates(data, "tls.crt"), key(data, "tls.key"), certificates(data, "ca.crt"));

@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the web app keeps of content, behind the paths that it has; it checks nothing else. */
+/** A fake web server that stores content under the real API's paths, without validating it. */
 public final class TestingWeb implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -32,24 +32,27 @@ public final class TestingWeb implements AutoCloseable {
   private volatile ObjectNode refusal;
   private volatile List<JsonNode> jobs = List.of();
 
-  /** Listens on a free port of loopback. */
+  /** Listens on a free loopback port. */
   public TestingWeb() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
     server.start();
   }
 
-  /** Where it listens. */
+  /** Returns the base URL. */
   public URI address() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** The only token that is let in. */
+  /** Sets the only token that is accepted. */
   public void letIn(String only) {
     token = only;
   }
 
-  /** Lets in the administrator of Warehouse {@code local} in that namespace, once there is one. */
+  /**
+   * Accepts the administrator's token of Warehouse {@code local} in the namespace, waiting until it
+   * exists.
+   */
   public void letInAdministrator(KubernetesClient client, String namespace) throws Exception {
     var secret = client.secrets().inNamespace(namespace).withName("local-admin");
     Eventually.holds(() -> assertThat(secret.get()).isNotNull());
@@ -59,17 +62,17 @@ public final class TestingWeb implements AutoCloseable {
             StandardCharsets.UTF_8));
   }
 
-  /** Whether every request fails as one to a server that starts does. */
+  /** Sets whether all requests fail, as they do while a server is starting. */
   public void setDown(boolean value) {
     down = value;
   }
 
-  /** The jobs that it lists from now on, each with its {@code state}. */
+  /** Sets the jobs to list, each with its {@code state}. */
   public void setJobs(List<JsonNode> all) {
     jobs = List.copyOf(all);
   }
 
-  /** Whatever is put or checked is refused so; a code of null takes that back. */
+  /** Rejects every put and check with this error. A null code resets this. */
   public void refuse(String code, String message, String hint) {
     if (code == null) {
       refusal = null;
@@ -93,14 +96,14 @@ public final class TestingWeb implements AutoCloseable {
         });
   }
 
-  /** {@code METHOD path} of everything that was written. */
+  /** Returns the {@code METHOD path} of every write request. */
   public List<String> writes() {
     synchronized (writes) {
       return List.copyOf(writes);
     }
   }
 
-  /** What is stored under that path, as the web app has it. */
+  /** Returns the stored documents by path. */
   public Map<String, JsonNode> stored() {
     synchronized (stored) {
       return Map.copyOf(stored);

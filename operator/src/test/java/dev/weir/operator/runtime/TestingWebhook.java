@@ -17,8 +17,8 @@ import java.net.URI;
 import java.util.Set;
 
 /**
- * The configuration that an installation makes for the resources of one namespace, with an operator
- * on loopback in place of its Service. Not in any namespace, so it is deleted at the end.
+ * A ValidatingWebhookConfiguration for one namespace that points at an operator on loopback instead
+ * of its Service. It is cluster-scoped, so it is deleted on close.
  */
 public final class TestingWebhook implements AutoCloseable {
   private final KubernetesClient client;
@@ -26,7 +26,10 @@ public final class TestingWebhook implements AutoCloseable {
   private final WebhookConfig config;
   private final ValidatingWebhookConfiguration configuration;
 
-  /** Asks on a free port of loopback from now on; an operator has to say whom to trust. */
+  /**
+   * Creates the configuration with a free loopback port. An operator must still publish the CA
+   * bundle.
+   */
   public TestingWebhook(KubernetesClient client, String namespace) throws IOException {
     this.client = client;
     this.namespace = namespace;
@@ -61,17 +64,17 @@ public final class TestingWebhook implements AutoCloseable {
     configuration = client.resource(shipped).create();
   }
 
-  /** For the operator in that namespace. */
+  /** Returns the webhook configuration for the operator in that namespace. */
   public WebhookConfig config() {
     return config;
   }
 
-  /** As it is stored. */
+  /** Returns the stored configuration. */
   public ValidatingWebhookConfiguration stored() {
     return client.resource(configuration).require();
   }
 
-  /** Returns when the API server asks and is answered. */
+  /** Waits until the API server successfully calls the webhook. */
   public void awaitAsked() throws Exception {
     Warehouse lacking =
         Serialization.unmarshal(

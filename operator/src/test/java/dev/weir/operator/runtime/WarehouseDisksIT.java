@@ -18,12 +18,12 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The disks of a Warehouse while it changes, on a real API server with real controllers. */
+/** Tests a Warehouse's volumes across spec changes, on a real API server with real controllers. */
 class WarehouseDisksIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
 
-  /** A storage class whose disks can grow, a disk of it, and a catalog that wants it. */
+  /** An expandable storage class, a volume of that class, and a Warehouse whose meta uses it. */
   private static final List<String> GROWING =
       List.of(
           """
@@ -59,7 +59,7 @@ class WarehouseDisksIT {
     client = controlPlane.client();
   }
 
-  /** Argo CD leaves it alone, whichever label it tracks resources by. */
+  /** Asserts that Argo CD does not prune the object, whichever tracking label it uses. */
   static void assertNotPruned(HasMetadata object) {
     assertThat(object.getMetadata().getAnnotations())
         .containsEntry(SYNC_OPTIONS, "Prune=false,Delete=false");
@@ -77,16 +77,16 @@ class WarehouseDisksIT {
     return client.apps().statefulSets().inNamespace(namespace).withName(name);
   }
 
-  /** {@code deletionPolicy} is for the end of the Warehouse. */
+  /** {@code deletionPolicy} applies only when the Warehouse itself is deleted. */
   @Test
-  void shouldKeepTheDiskOfADatabaseThatIsUsedNoMore() throws Exception {
+  void shouldRetainTheVolumeOfADatabaseThatIsNoLongerUsed() throws Exception {
     String namespace = controlPlane.namespace("replaced");
     Resource<PersistentVolumeClaim> disk = claim(namespace, "data-local-database-0");
     try (RunningOperator running =
         new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
       TestingResources.createWarehouse(client, "development", namespace);
       patch(namespace, "{\"spec\":{\"deletionPolicy\":\"Delete\"}}");
-      // It would go with its StatefulSet.
+      // The claim is owned by its StatefulSet and would be deleted with it.
       Eventually.holds(
           () -> assertThat(disk.require().getMetadata().getOwnerReferences()).isNotEmpty());
 
@@ -103,8 +103,8 @@ class WarehouseDisksIT {
   }
 
   @Test
-  void shouldLetDisksOfAnEarlierVersionGrowUnderTheirPods() throws Exception {
-    // Given a catalog that has its disk
+  void shouldExpandVolumesOfAnEarlierVersionWithoutRestartingPods() throws Exception {
+    // Given a meta pod with a bound volume
     String namespace = controlPlane.namespace("growing");
     GROWING.forEach(text -> client.resource(text.replace("NAME", namespace)).create());
     Resource<PersistentVolumeClaim> disk = claim(namespace, "data-local-meta-0");
@@ -122,7 +122,7 @@ class WarehouseDisksIT {
           """
           {"metadata":{"annotations":{"weir.dev/paused":null}},"spec":{"meta":{"size":"12Gi"}}}""");
 
-      // Then the disk and those to come are larger, and the pod is the same
+      // Then the claim and the claim template are larger, and the pod is unchanged
       Eventually.holds(
           () -> {
             StatefulSet set = set(namespace, "local-meta").require();
@@ -154,7 +154,7 @@ class WarehouseDisksIT {
         .getUid();
   }
 
-  /** Puts a StatefulSet there whose disks are claimed as an earlier version did. */
+  /** Creates a StatefulSet with the claim template of an earlier version. */
   private static void claimAsBefore(String namespace) throws Exception {
     Resource<StatefulSet> resource = set(namespace, "local-meta");
     StatefulSet set = resource.require();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Warehouses on a real API server with real controllers; pods stay pending. */
+/** Tests Warehouses on a real API server with real controllers. Pods stay pending. */
 class WarehouseIT {
   private static final List<Class<? extends HasMetadata>> KINDS =
       List.of(
@@ -77,7 +77,7 @@ class WarehouseIT {
         .orElseThrow(() -> new AssertionError("no condition " + type));
   }
 
-  /** Kind and name of all that the operator makes → resource version. */
+  /** Returns the resource version of every object that the operator creates, by kind and name. */
   private static Map<String, String> versions(String namespace) {
     Map<String, String> versions = new TreeMap<>();
     for (Class<? extends HasMetadata> kind : KINDS) {
@@ -108,7 +108,7 @@ class WarehouseIT {
     awaitQuiet(namespace);
   }
 
-  /** Until the cluster's own controllers have written their part. */
+  /** Waits until the Kubernetes controllers have finished their own writes. */
   private static void awaitQuiet(String namespace) throws Exception {
     Map<String, String> before = versions(namespace);
     int same = 0;
@@ -122,7 +122,7 @@ class WarehouseIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"development", "production", "managed"})
-  void shouldMakeTheObjectsOfTheGoldenFileAndNothingElse(String golden) throws Exception {
+  void shouldCreateExactlyTheObjectsOfTheGoldenFile(String golden) throws Exception {
     // Given
     String namespace = controlPlane.namespace(golden);
     GoldenState.secretsOf(golden, namespace).forEach(secret -> client.resource(secret).create());
@@ -159,7 +159,7 @@ class WarehouseIT {
       status = read(namespace, "local").getMetadata().getResourceVersion();
       double reconciles = running.succeeded("Warehouse");
 
-      // When it is reconciled again because of something that does not matter
+      // When an irrelevant change triggers another reconcile
       String found =
           client
               .configMaps()
@@ -177,7 +177,7 @@ class WarehouseIT {
       assertThat(read(namespace, "local").getMetadata().getResourceVersion()).isEqualTo(status);
     }
 
-    // When the operator is another one
+    // When a new operator takes over
     try (RunningOperator running = operator(namespace)) {
       Eventually.holds(() -> assertThat(running.succeeded("Warehouse")).isGreaterThan(2));
     }
@@ -188,7 +188,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldPutBackWhatSomebodyChangedAndDeleted() throws Exception {
+  void shouldRestoreModifiedAndDeletedObjects() throws Exception {
     String namespace = controlPlane.namespace("drift");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
@@ -234,7 +234,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldPutBackNothingWhileItIsPaused() throws Exception {
+  void shouldRestoreNothingWhilePaused() throws Exception {
     String namespace = controlPlane.namespace("paused");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
@@ -276,7 +276,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldUpgradeOnePartAfterTheOther() throws Exception {
+  void shouldUpgradeOneComponentAtATime() throws Exception {
     String namespace = controlPlane.namespace("upgrade");
     try (TestingKubelet kubelet = new TestingKubelet(client, namespace);
         RunningOperator running = operator(namespace)) {
@@ -288,7 +288,7 @@ class WarehouseIT {
           });
       String old = image(namespace, "local-web");
 
-      // When the first part does not come up with its new image
+      // When the first component does not become ready with its new image
       kubelet.breakDown("local-meta");
       client
           .resources(Warehouse.class)
@@ -296,7 +296,7 @@ class WarehouseIT {
           .withName("local")
           .patch(MERGE, "{\"spec\":{\"image\":{\"tag\":\"9.9.9\"}}}");
 
-      // Then the others keep theirs
+      // Then the other components keep their image
       Eventually.holds(
           () -> {
             assertThat(
@@ -315,13 +315,13 @@ class WarehouseIT {
                 .endsWith(":9.9.9");
             assertThat(condition(namespace, "local", "Ready").reason()).isEqualTo("RollingUpdate");
             assertThat(condition(namespace, "local", "Ready").message())
-                .contains("gateway gets its new version after meta")
-                .contains("web gets its new version after meta");
+                .contains("gateway will be upgraded after meta")
+                .contains("web will be upgraded after meta");
           });
       assertThat(image(namespace, "local-gateway")).isEqualTo(old);
       assertThat(image(namespace, "local-web")).isEqualTo(old);
 
-      // When it does, then the next one does not
+      // When it becomes ready, but the next component does not
       kubelet.breakDown("local-gateway");
       kubelet.repair("local-meta");
       Eventually.holds(() -> assertThat(image(namespace, "local-gateway")).endsWith(":9.9.9"));
@@ -333,7 +333,7 @@ class WarehouseIT {
     }
   }
 
-  /** What the operator has told of the Warehouse. */
+  /** Returns the events that the operator recorded for the Warehouse. */
   private static List<String> events(String namespace) {
     return client.events().v1().events().inNamespace(namespace).list().getItems().stream()
         .filter(event -> "weir.dev/operator".equals(event.getReportingController()))
@@ -361,7 +361,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldDeleteWhatIsWantedNoMore() throws Exception {
+  void shouldPruneObjectsThatAreNoLongerDesired() throws Exception {
     String namespace = controlPlane.namespace("prune");
     GoldenState.secretsOf("managed", namespace).forEach(secret -> client.resource(secret).create());
     try (RunningOperator running = operator(namespace)) {
@@ -400,7 +400,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldKeepDisksAndWhatOpensThemWhenTheDataIsRetained() throws Exception {
+  void shouldKeepVolumesAndTheirSecretsWhenTheDataIsRetained() throws Exception {
     String namespace = controlPlane.namespace("retained");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
@@ -433,7 +433,7 @@ class WarehouseIT {
           .hasSize(3)
           .allSatisfy(WarehouseDisksIT::assertNotPruned);
 
-      // When it comes back
+      // When the Warehouse is recreated
       create("development", namespace);
       awaitReconciled(namespace, "local");
 
@@ -452,7 +452,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldListEverythingThatProductionLacks() throws Exception {
+  void shouldListAllMissingProductionRequirements() throws Exception {
     String namespace = controlPlane.namespace("lacking");
     try (RunningOperator running = operator(namespace)) {
       Warehouse lacking =
@@ -489,7 +489,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldWaitForSecretsAndGoOnWhenTheyAreThere() throws Exception {
+  void shouldWaitForSecretsAndContinueOnceTheyExist() throws Exception {
     String namespace = controlPlane.namespace("secrets");
     try (RunningOperator running = operator(namespace)) {
       create("production", namespace);
@@ -516,7 +516,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldNotTakeOverWhatSomebodyElseMade() throws Exception {
+  void shouldNotTakeOverUnmanagedObjects() throws Exception {
     String namespace = controlPlane.namespace("foreign");
     ConfigMap foreign =
         new ConfigMapBuilder()
@@ -534,7 +534,9 @@ class WarehouseIT {
           () -> {
             Condition ready = condition(namespace, "local", "Ready");
             assertThat(ready.reason()).isEqualTo("ApplyFailed");
-            assertThat(ready.message()).contains("local-meta-group").contains("somebody else");
+            assertThat(ready.message())
+                .contains("local-meta-group")
+                .contains("is not managed by this resource");
           });
       assertThat(
               client
@@ -549,7 +551,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldRefuseSmallerDisksAndSayWhatToDo() throws Exception {
+  void shouldRejectSmallerVolumesWithAHint() throws Exception {
     String namespace = controlPlane.namespace("disks");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);
@@ -572,7 +574,7 @@ class WarehouseIT {
   }
 
   @Test
-  void shouldNeverShowASecret() throws Exception {
+  void shouldNeverExposeASecret() throws Exception {
     String namespace = controlPlane.namespace("quiet");
     try (RunningOperator running = operator(namespace)) {
       create("development", namespace);

@@ -25,14 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A real API server asks the operator before it stores a resource. */
+/** Tests the admission webhook with a real API server. */
 class WebhookIT {
   private static final String DENIED =
       "admission webhook \"resources.weir.dev\" denied the request: ";
   private static final String WORDS =
-      "spec.charts[0].encoding.value: chart \"one\": there is no column \"m\" in its rows; did you mean"
-          + " \"n\"?";
-  private static final String HINT = "correct what is named and apply it again";
+      "spec.charts[0].encoding.value: chart \"one\": the query result has no column "
+          + "\"m\"; did you mean \"n\"?";
+  private static final String HINT = "fix the listed problems and apply the resource again";
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
   private final ControlPlane controlPlane = ControlPlane.shared();
@@ -122,8 +122,8 @@ class WebhookIT {
   }
 
   /**
-   * Asks again where the machine was so slow that the API server went on without an answer: a dry
-   * run can be tried as often as one likes.
+   * Returns the denial message. Repeats the dry run if the API server timed out on a slow host and
+   * admitted the resource.
    */
   private static String refusal(ThrowingCallable dryRun) throws Exception {
     AtomicReference<Status> status = new AtomicReference<>();
@@ -151,7 +151,7 @@ class WebhookIT {
   }
 
   @Test
-  void shouldSayAtADryRunWhatAReconcileWouldSay() throws Exception {
+  void shouldReportReconcileErrorsOnADryRun() throws Exception {
     // Given
     operateAndServe();
     web.refuse("INVALID_RESOURCE", WORDS, HINT);
@@ -159,30 +159,30 @@ class WebhookIT {
     // When
     String refused = refusal(dashboard("sales"));
 
-    // Then chart, column and what was probably meant are named, and nothing was applied
+    // Then the error names the chart, the column and a suggestion, and nothing was applied
     assertThat(refused).startsWith(WORDS);
     assertThat(client.resources(Dashboard.class).inNamespace(namespace).list().getItems())
         .isEmpty();
     assertThat(web.writes()).isEmpty();
     assertThat(operator.admissions("Dashboard", "refused")).isPositive();
 
-    // When it is right
+    // When the resource is valid
     web.refuse(null, "", "");
     client.resource(dashboard("sales")).inNamespace(namespace).dryRun().serverSideApply();
 
-    // Then it passes, and still nothing was applied
+    // Then it is admitted, and still nothing was applied
     assertThat(client.resources(Dashboard.class).inNamespace(namespace).list().getItems())
         .isEmpty();
     assertThat(web.writes()).isEmpty();
     assertThat(operator.admissions("Dashboard", "allowed")).isPositive();
 
-    // When nobody answers at the webhook
+    // When the webhook is down
     operator.close();
     operate(null);
     web.refuse("INVALID_RESOURCE", WORDS, HINT);
     client.resource(dashboard("sales")).inNamespace(namespace).create();
 
-    // Then it is stored, and the reconcile says the same
+    // Then the resource is stored, and the reconcile reports the same error
     Eventually.holds(
         () -> {
           Condition accepted = condition(Dashboard.class, "sales", "Accepted");
@@ -191,12 +191,12 @@ class WebhookIT {
         });
     assertThat(web.stored()).isEmpty();
 
-    // When the webhook is there again
+    // When the webhook is back
     operator.close();
     operate(webhook.config());
     webhook.awaitAsked();
 
-    // Then what is broken can be labelled, not changed to something as broken, and deleted
+    // Then the invalid resource can be labeled and deleted, but not changed to another invalid spec
     var stored = client.resources(Dashboard.class).inNamespace(namespace).withName("sales");
     stored.patch(MERGE, "{\"metadata\":{\"labels\":{\"team\":\"ops\"}}}");
     assertThat(
@@ -246,7 +246,7 @@ class WebhookIT {
   }
 
   @Test
-  void shouldRefuseOtherDisksForPodsThatHaveTheirs() throws Exception {
+  void shouldRejectIncompatibleVolumeChanges() throws Exception {
     // Given
     operateAndServe();
 
@@ -263,7 +263,7 @@ class WebhookIT {
                         .withName("local")
                         .dryRun()
                         .patch(MERGE, "{\"spec\":{\"meta\":{\"size\":\"7Mi\"}}}")))
-        .startsWith("spec.meta.size: the disks of local-meta have")
+        .startsWith("spec.meta.size: the volumes of local-meta have")
         .contains("cannot shrink to 7Mi");
     assertThat(
             client
@@ -322,11 +322,11 @@ class WebhookIT {
   }
 
   @Test
-  void shouldRefuseWhatOnlyTheOperatorKnows() throws Exception {
+  void shouldRejectErrorsThatTheSchemaCannotDetect() throws Exception {
     operate(webhook.config());
     webhook.awaitAsked();
 
-    // What no schema can say of a Table, without a Warehouse.
+    // A Table error that the schema cannot express, detected without a Warehouse.
     assertThat(
             refusal(
                 Serialization.unmarshal(
@@ -342,11 +342,11 @@ class WebhookIT {
                       primaryKey: [id]
                     """,
                     Table.class)))
-        .startsWith("spec.columns[1].name: \"ID\" is there already");
+        .startsWith("spec.columns[1].name: duplicate column name \"ID\"");
   }
 
   @Test
-  void shouldWarnOfWhatItCannotCheck() throws Exception {
+  void shouldWarnWhenItCannotValidate() throws Exception {
     // Given no Warehouse
     operate(webhook.config());
     webhook.awaitAsked();
@@ -359,28 +359,31 @@ class WebhookIT {
     assertThat(warnings.take())
         .singleElement()
         .asString()
-        .contains("not checked now", "Warehouse \\\"local\\\" is not there");
+        .contains("not validated yet", "Warehouse \\\"local\\\" does not exist");
     assertThat(operator.admissions("Dashboard", "unchecked")).isPositive();
 
-    // When it is there and does not answer
+    // When the Warehouse exists but does not respond
     serve();
     web.setDown(true);
     warnings.take();
     client.resource(dashboard("second")).inNamespace(namespace).dryRun().serverSideApply();
 
     // Then
-    assertThat(warnings.take()).singleElement().asString().contains("not checked now", "starting");
+    assertThat(warnings.take())
+        .singleElement()
+        .asString()
+        .contains("not validated yet", "starting");
 
-    // When a table is not there yet
+    // When a referenced table does not exist yet
     web.setDown(false);
-    web.refuse("TABLE_NOT_FOUND", "spec.charts[0].sql: there is no table sales", "");
+    web.refuse("TABLE_NOT_FOUND", "spec.charts[0].sql: table sales does not exist", "");
     client.resource(dashboard("third")).inNamespace(namespace).dryRun().serverSideApply();
 
     // Then
     assertThat(warnings.take())
         .singleElement()
         .asString()
-        .contains("there is no table sales")
-        .doesNotContain("not checked");
+        .contains("table sales does not exist")
+        .doesNotContain("not validated");
   }
 }

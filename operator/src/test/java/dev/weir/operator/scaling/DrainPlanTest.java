@@ -17,7 +17,7 @@ class DrainPlanTest {
   }
 
   @Test
-  void shouldLetGoWhoHasLeastToDo() {
+  void shouldDrainTheLeastBusyNodes() {
     List<ComputeNode> nodes =
         List.of(node("a", 3, 0, 1), node("b", 0, 0, 1), node("c", 1, 0, 1), node("d", 2, 0, 1));
 
@@ -27,14 +27,14 @@ class DrainPlanTest {
   }
 
   @Test
-  void shouldKeepToWhomItHasChosen() {
+  void shouldPreferNodesThatAreAlreadyDraining() {
     List<ComputeNode> nodes = List.of(node("a", 0, 0, 1), node("b", 5, 100, 1));
 
     assertThat(DrainPlan.of(nodes, 1, false).ids()).containsExactly("b");
   }
 
   @Test
-  void shouldTakeTheLastPodsOfAStatefulSet() {
+  void shouldDrainTheHighestOrdinalsOfAStatefulSet() {
     List<ComputeNode> nodes =
         List.of(
             node("c-compute-9-0a1b2c3d", 5, 0, 1),
@@ -46,7 +46,7 @@ class DrainPlanTest {
   }
 
   @Test
-  void shouldBeFreeWhenEveryoneHasSaidSoLongEnoughAfterTheBeginning() {
+  void shouldBeDrainedWhenEveryNodeReportsIdleAfterTheSettlingTime() {
     long since = 1_000;
     long settled = since + DrainPlan.SETTLED_MILLIS;
 
@@ -57,7 +57,7 @@ class DrainPlanTest {
   }
 
   @Test
-  void shouldSeeWhetherMetaKnows() {
+  void shouldDetectWhetherMetaReflectsThePlan() {
     List<ComputeNode> nodes = List.of(node("a", 0, 7, 1), node("b", 0, 0, 1));
 
     assertThat(DrainPlan.of(nodes, 1, false).isKnown(nodes)).isTrue();

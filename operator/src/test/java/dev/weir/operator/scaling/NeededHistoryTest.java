@@ -15,7 +15,7 @@ class NeededHistoryTest {
   private final NeededHistory history = new NeededHistory(Duration.ofNanos(10));
 
   @Test
-  void shouldKnowNoPeakBeforeAWholeWindow() {
+  void shouldHaveNoPeakBeforeAFullWindow() {
     assertThat(history.peak(0)).isNull();
     history.add(5, 3);
     assertThat(history.peak(14)).isNull();
@@ -23,7 +23,7 @@ class NeededHistoryTest {
   }
 
   @Property
-  void shouldKnowTheMostOfTheWindow(
+  void shouldReturnTheMaximumOfTheWindow(
       @ForAll @Size(min = 1, max = 60) List<@IntRange(max = 9) Integer> needs) {
     NeededHistory watched = new NeededHistory(Duration.ofNanos(10));
     List<Integer> seen = new ArrayList<>();

@@ -36,52 +36,52 @@ class ScalingRuleTest {
     "1, 500, 8, 4",
     "3, 0, 9, 3",
   })
-  void shouldGrowAtOnceToWhatTheWorkNeeds(int now, int queued, int running, int wanted) {
+  void shouldScaleUpImmediatelyToMatchDemand(int now, int queued, int running, int wanted) {
     assertThat(nodes(now, demand(queued, running), null)).isEqualTo(wanted);
   }
 
   @Test
-  void shouldSayWhatMadeItGrow() {
+  void shouldReportTheReasonForScalingUp() {
     assertThat(ScalingRule.decide(SETTINGS, 1, demand(12, 8), null).reason())
-        .isEqualTo("8 queries run and 12 wait, a node takes 4");
+        .isEqualTo("8 queries running and 12 queued, target 4 per node");
     assertThat(ScalingRule.decide(SETTINGS, 1, demand(0, 4), null).reason()).isNull();
   }
 
   @Test
-  void shouldShrinkToTheMostThatWasNeededWithinTheWindow() {
+  void shouldScaleDownToThePeakOfTheWindow() {
     assertThat(nodes(4, demand(0, 1), 3)).isEqualTo(3);
     assertThat(nodes(4, demand(0, 1), 1)).isEqualTo(1);
-    // Not watched for long enough.
+    // A full window has not been observed yet.
     assertThat(nodes(4, demand(0, 1), null)).isEqualTo(4);
   }
 
   @Test
-  void shouldSleepOnlyAfterItsTime() {
+  void shouldSuspendOnlyAfterTheIdleTimeout() {
     assertThat(nodes(2, idle(Duration.ofMinutes(9)), 0)).isEqualTo(1);
     assertThat(nodes(1, idle(Duration.ofMinutes(9)), 0)).isEqualTo(1);
     assertThat(nodes(1, idle(Duration.ofMinutes(10)), 0)).isZero();
     assertThat(ScalingRule.decide(SETTINGS, 1, idle(Duration.ofMinutes(10)), 0).reason())
-        .isEqualTo("nothing was asked of it for 10m");
+        .isEqualTo("idle for 10m");
   }
 
   @Test
-  void shouldSleepOnUntilSomethingIsAsked() {
-    // A gateway that has just started has heard nothing for no time.
+  void shouldStaySuspendedUntilAQueryArrives() {
+    // A gateway that has just started reports an idle time of zero.
     assertThat(nodes(0, idle(Duration.ZERO), 0)).isZero();
     assertThat(nodes(0, demand(1, 0), 0)).isEqualTo(1);
   }
 
   @Test
-  void shouldLoseNothingWhileAGatewayIsSilent() {
+  void shouldNotScaleDownWhileAGatewayIsNotReporting() {
     Demand partly = new Demand(0, 0, Duration.ofHours(1), true, false);
     assertThat(nodes(3, partly, 0)).isEqualTo(3);
     assertThat(nodes(3, Demand.UNKNOWN, 0)).isEqualTo(3);
-    // More is needed whatever the other says.
+    // Scale up regardless of what the silent gateway would report.
     assertThat(nodes(1, new Demand(9, 0, Duration.ZERO, true, false), 0)).isEqualTo(3);
   }
 
   @Test
-  void shouldKeepToChangedBounds() {
+  void shouldRespectChangedBounds() {
     Autoscaling two = new Autoscaling(2, 3, 4, "10m");
     assertThat(ScalingRule.decide(two, 0, demand(0, 0), null).nodes()).isEqualTo(2);
     assertThat(ScalingRule.decide(two, 4, demand(99, 0), null).nodes()).isEqualTo(3);
@@ -89,7 +89,7 @@ class ScalingRuleTest {
   }
 
   @Property
-  void shouldNeverLeaveItsBoundsNorLoseANodeThatHasWork(
+  void shouldStayWithinBoundsAndNeverRemoveANeededNode(
       @ForAll @IntRange(max = 40) int queued,
       @ForAll @IntRange(max = 40) int running,
       @ForAll @IntRange(max = 9) int now,

@@ -15,7 +15,7 @@ public final class TestingDecisions {
 
   private TestingDecisions() {}
 
-  /** The node counts of a cluster that is idle for five minutes, busy, and overloaded. */
+  /** Returns the node counts of a cluster that is idle for five minutes, busy, and overloaded. */
   public static List<Integer> nodes(Autoscaling settings) {
     return List.of(0, 3, TOO_MANY).stream()
         .map(queries -> new Demand(0, queries, Duration.ofMinutes(5), true, true))
@@ -23,7 +23,10 @@ public final class TestingDecisions {
         .toList();
   }
 
-  /** The worker count of a Warehouse that has too many workers, which needs no request. */
+  /**
+   * Returns the worker count for a Warehouse with too many workers, which is decided without a
+   * request.
+   */
   public static int workers(Warehouse warehouse) {
     WorkerScaler scaler =
         new WorkerScaler(

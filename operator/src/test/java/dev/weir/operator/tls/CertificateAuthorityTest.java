@@ -45,7 +45,7 @@ class CertificateAuthorityTest {
   }
 
   @Test
-  void shouldIssueWhatTheJdkAccepts() throws Exception {
+  void shouldIssueCertificatesThatTheJdkAccepts() throws Exception {
     // When
     X509Certificate root = authority.self().certificate();
     X509Certificate server =
@@ -71,7 +71,7 @@ class CertificateAuthorityTest {
   }
 
   @Test
-  void shouldSayAtWhichEndACertificateIsGood() throws Exception {
+  void shouldSetTheExtendedKeyUsage() throws Exception {
     for (CertificateRequest.Usage usage : CertificateRequest.Usage.values()) {
       X509Certificate issued = authority.issue(request(usage, YEAR), NOW).certificate();
 
@@ -86,7 +86,7 @@ class CertificateAuthorityTest {
   }
 
   @Test
-  void shouldSignNothingBeyondItsOwnEnd() {
+  void shouldNotIssueBeyondItsOwnExpiry() {
     X509Certificate issued =
         authority
             .issue(request(CertificateRequest.Usage.PEER, YEAR.multipliedBy(3)), NOW.plusSeconds(9))
@@ -96,7 +96,7 @@ class CertificateAuthorityTest {
   }
 
   @Test
-  void shouldBeReadAsItWasWritten() throws Exception {
+  void shouldRoundTripThroughPem() throws Exception {
     // Given
     Credential issued = authority.issue(request(CertificateRequest.Usage.SERVER, YEAR), NOW);
     List<X509Certificate> both = List.of(issued.certificate(), authority.self().certificate());

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A catalog of three members whose doors, that of the log too, have certificates in folders. */
+/**
+ * Tests a three-member meta group whose gRPC and Raft servers load their certificates from
+ * directories.
+ */
 class PartTlsIT {
   private static final String NAME = "weir-meta.data.svc";
   private static final int MEMBERS = 3;
@@ -112,7 +115,10 @@ class PartTlsIT {
         Instant.now());
   }
 
-  /** A certificate of one, and trust in all, as a kubelet exchanges what is mounted. */
+  /**
+   * Replaces a member's mounted files, as a kubelet does, with a certificate from {@code signing}
+   * and the {@code trusted} CAs.
+   */
   private void mount(int node, CertificateAuthority signing, CertificateAuthority... trusted)
       throws IOException {
     Credential shown = issue(signing);
@@ -167,7 +173,9 @@ class PartTlsIT {
             e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE));
   }
 
-  /** Whether the group takes a change: then a majority speaks by the log. */
+  /**
+   * Asserts that the group accepts a write, which proves that a majority communicates over Raft.
+   */
   private void assertWrites(String tenant) throws Exception {
     Eventually.holds(
         () -> {
@@ -179,7 +187,7 @@ class PartTlsIT {
   }
 
   @Test
-  void shouldLetInWhoHasACertificateOfTheAuthorityAndNobodyElse() throws Exception {
+  void shouldAcceptOnlyCertificatesSignedByTheCa() throws Exception {
     assertWrites("before");
     ChannelCredentials part = client(first, first);
     var nobody =
@@ -194,26 +202,26 @@ class PartTlsIT {
       assertRefused(port, InsecureChannelCredentials.create(), NAME);
       assertRefused(port, nobody, NAME);
       assertRefused(port, client(second, first), NAME);
-      // It does not believe the server.
+      // The client does not trust the server.
       assertRefused(port, client(first, second), NAME);
       assertRefused(port, part, "weir-web.data.svc");
     }
     assertAnswers(connect(service(0), part, NAME));
   }
 
-  /** A group may be without a leader for a moment. */
+  /** Asserts that the member responds. Retries, because the group may briefly have no leader. */
   private static void assertAnswers(ManagedChannel channel) throws Exception {
     Eventually.holds(() -> assertThat(leader(channel)).isNotEmpty());
   }
 
   @Test
-  void shouldFollowRenewedCertificatesAndAnotherAuthorityWithoutARestart() throws Exception {
+  void shouldReloadRenewedCertificatesAndANewCaWithoutARestart() throws Exception {
     assertWrites("before");
     ManagedChannel old = connect(service(0), client(first, first), NAME);
     assertAnswers(old);
     assertRefused(service(0), client(second, first, second), NAME);
 
-    // The new authority is made known.
+    // Distribute the new CA.
     mountAll(first, second, first);
     Eventually.holds(
         () ->
@@ -221,18 +229,19 @@ class PartTlsIT {
                 .isNotEmpty());
     assertAnswers(connect(service(0), client(first, first), NAME));
 
-    // It signs.
+    // Switch to certificates signed by the new CA.
     mountAll(second, second, first);
     Eventually.holds(
         () -> assertThat(leader(connect(service(0), client(first, second), NAME))).isNotEmpty());
     assertRefused(service(0), client(first, first), NAME);
     assertWrites("between");
 
-    // The old one has ended.
+    // Remove the old CA.
     mountAll(second, second);
     Eventually.holds(() -> assertRefused(service(0), client(first, second), NAME));
-    assertAnswers(old); // over a connection from before
-    // A member that comes back is spoken to over new connections.
+    assertAnswers(
+        old); // Uses an existing connection. The member restarted below is reached over new
+              // connections.
     nodes.remove(1).close();
     start(1);
     assertWrites("after");
@@ -246,9 +255,9 @@ class PartTlsIT {
     }
   }
 
-  /** Of three files that are exchanged one after the other. */
+  /** The three files are not replaced atomically. */
   @Test
-  void shouldKeepTheIdentityWhileItIsHalfExchanged() throws Exception {
+  void shouldKeepTheOldIdentityWhileFilesArePartiallyReplaced() throws Exception {
     TlsFolder mounted = TlsFolder.open(mounted(0));
     TlsIdentity before = mounted.get();
     String key = Files.readString(mounted(0).resolve(TlsFolder.KEY));
@@ -264,7 +273,7 @@ class PartTlsIT {
   }
 
   @Test
-  void shouldSayWhatIsMissing() {
+  void shouldReportMissingFiles() {
     assertThatThrownBy(() -> TlsFolder.open(folder.resolve("nowhere")))
         .isInstanceOfSatisfying(
             WeirException.class,

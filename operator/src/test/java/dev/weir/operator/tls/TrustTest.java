@@ -16,7 +16,7 @@ class TrustTest {
   }
 
   @Test
-  void shouldKeepTheOldOneUntilItsEnd() {
+  void shouldTrustTheOldCaUntilItExpires() {
     // Given
     Trust first = Trust.create("weir", START, LIFETIME);
     CertificateRequest request =
@@ -44,7 +44,7 @@ class TrustTest {
   }
 
   @Test
-  void shouldBeginAnewAfterALongAbsence() {
+  void shouldStartOverAfterALongOutage() {
     Trust late = Trust.create("weir", START, LIFETIME).renewed("weir", day(400), LIFETIME);
 
     assertThat(late.former()).isEmpty();
@@ -52,7 +52,7 @@ class TrustTest {
   }
 
   @Test
-  void shouldRenewWhenAThirdIsLeft() {
+  void shouldRenewWhenAThirdOfTheLifetimeRemains() {
     var certificate = Trust.create("weir", START, LIFETIME).authority().self().certificate();
 
     assertThat(Renewal.isDue(certificate, day(59))).isFalse();

@@ -19,7 +19,7 @@ class DisabledComponentsTest {
           {mail: {host: m, from: a@b}, web: {ingress: {host: h}}, search: {external: {url: u}}} | spec.redis spec.worker
           {profile: Production, search: {managed: {}}, worker: {replicasMin: 0}} | spec.redis spec.worker.replicasMin spec.search.external spec.mail spec.web.ingress
           """)
-  void shouldListInTheStatusTheFieldThatEnablesEach(String spec, String fields) {
+  void shouldListTheFieldThatEnablesEachComponent(String spec, String fields) {
     Warehouse warehouse =
         Serialization.unmarshal("metadata: {name: a}\nspec: " + spec, Warehouse.class);
 

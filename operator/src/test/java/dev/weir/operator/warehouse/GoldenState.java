@@ -15,13 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What the golden files say of a Warehouse that was just made in another namespace. */
+/**
+ * The expected state of a newly created Warehouse, derived from the golden files for another
+ * namespace.
+ */
 public final class GoldenState {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private GoldenState() {}
 
-  /** The Secrets of somebody else's that the Warehouse names. */
+  /** Returns the user-provided Secrets that the Warehouse references. */
   public static List<Secret> secretsOf(String golden, String namespace) {
     return SecretUse.of(GoldenYaml.in("warehouse", golden, Warehouse.class)).stream()
         .map(
@@ -38,7 +41,10 @@ public final class GoldenState {
         .toList();
   }
 
-  /** The objects before the group of the catalog exists: nothing else depends on the cluster. */
+  /**
+   * Returns the expected objects before the meta group exists, when nothing else depends on cluster
+   * state.
+   */
   public static List<HasMetadata> atFirst(String golden, Warehouse stored) {
     Warehouse inFile = GoldenYaml.in("warehouse", golden, Warehouse.class);
     String defaultCluster =
@@ -46,14 +52,18 @@ public final class GoldenState {
             ? "default"
             : inFile.getSpec().defaultComputeClusterRef().name();
     int members = inFile.getSpec().meta().replicas();
-    // That the file is what is built from the same resource, WarehouseObjectsTest proves.
+    // WarehouseObjectsTest proves that the golden file matches the objects built from this
+    // resource.
     assertThat(inFile.getSpec()).isEqualTo(stored.getSpec());
     return WarehouseObjects.of(
         new WarehouseModel(
             stored, TestingConfig.alone(), defaultCluster, List.of(), members, false));
   }
 
-  /** Every field of {@code wanted} is in {@code live}; the API server may have added others. */
+  /**
+   * Asserts that every field of {@code wanted} is in {@code live}, to which the API server may have
+   * added others.
+   */
   public static void assertCarries(HasMetadata live, HasMetadata wanted) {
     assertThat(live).as(wanted.getKind() + " " + wanted.getMetadata().getName()).isNotNull();
     assertCarries(

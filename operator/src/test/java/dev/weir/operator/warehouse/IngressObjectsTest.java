@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the controller behind an Ingress is told. */
+/** Tests the annotations for the ingress controller. */
 class IngressObjectsTest {
   private static final String REDIRECT = "ingress.kubernetes.io/force-ssl-redirect";
 
   @Test
-  void shouldAskForARedirectWhereThereIsACertificate() {
+  void shouldRedirectToHttpsWhenTlsIsConfigured() {
     assertThat(annotations("{host: weir.example.com, tlsSecretRef: {name: weir-tls}}"))
         .containsEntry(REDIRECT, "true");
     assertThat(annotations("{host: weir.example.com}")).doesNotContainKey(REDIRECT);
   }
 
   @Test
-  void shouldAskForSocketsAndForPatience() {
+  void shouldEnableWebSocketsAndDisableTheResponseTimeout() {
     assertThat(annotations("{host: weir.example.com}"))
         .containsExactlyInAnyOrderEntriesOf(
             Map.of(
@@ -31,7 +31,7 @@ class IngressObjectsTest {
   }
 
   @Test
-  void shouldLeaveWhatSomebodyElseHasDecided() {
+  void shouldPreserveUserAnnotations() {
     assertThat(
             annotations(
                 """

@@ -30,7 +30,9 @@ class PartCertificatesTest {
 
   private final Map<String, Map<String, String>> stored = new HashMap<>();
 
-  /** What the operator does at that moment; the names of the Secrets that it writes. */
+  /**
+   * Simulates a reconcile at the given time and returns the names of the Secrets that it writes.
+   */
   private List<String> keep(Instant now) {
     Map<String, Map<String, String>> before = Map.copyOf(stored);
     Observed seen =
@@ -76,7 +78,7 @@ class PartCertificatesTest {
     "compute,weir-compute.data.svc",
     "web,weir-web.data.svc",
   })
-  void shouldBeGoodForTheNamesByWhichAPartIsReached(String holder, String names) throws Exception {
+  void shouldCoverTheDnsNamesOfEachComponent(String holder, String names) throws Exception {
     keep(START);
 
     assertThat(
@@ -89,7 +91,7 @@ class PartCertificatesTest {
   }
 
   @Test
-  void shouldLetTheOperatorCallAndNotServe() throws Exception {
+  void shouldIssueAClientOnlyCertificateToTheOperator() throws Exception {
     keep(START);
 
     assertThat(shown(WarehouseNames.OPERATOR).getExtendedKeyUsage()).containsExactly(CLIENT);
@@ -97,7 +99,7 @@ class PartCertificatesTest {
   }
 
   @Test
-  void shouldGiveNobodyTheKeyOfTheAuthority() {
+  void shouldNotDistributeTheCaKey() {
     keep(START);
 
     PartCertificates.HOLDERS.forEach(
@@ -107,7 +109,7 @@ class PartCertificatesTest {
   }
 
   @Test
-  void shouldWriteNothingUntilAThirdIsLeft() {
+  void shouldWriteNothingUntilRenewalIsDue() {
     assertThat(keep(START)).hasSize(1 + PartCertificates.HOLDERS.size());
 
     assertThat(keep(day(59))).isEmpty();
@@ -117,9 +119,11 @@ class PartCertificatesTest {
     assertThat(keep(day(62))).isEmpty();
   }
 
-  /** Three years, looked at each week by parts that were told of the authorities before. */
+  /**
+   * Simulates three years of weekly checks by components that have the previously distributed CAs.
+   */
   @Test
-  void shouldNeverShowWhatWasNotTrustedBefore() throws Exception {
+  void shouldNeverUseACertificateBeforeItsCaIsDistributed() throws Exception {
     keep(START);
     int authorities = 0;
     for (int day = 7; day < 3 * 365; day += 7) {
@@ -140,7 +144,7 @@ class PartCertificatesTest {
   }
 
   @Test
-  void shouldGoOnWithTheOldAuthorityWhenItsSecretIsTakenAway() throws Exception {
+  void shouldKeepTrustingTheOldCaWhenItsSecretIsDeleted() throws Exception {
     keep(START);
     X509Certificate old = identity(WarehouseNames.META).authorities().getFirst();
     X509Certificate shown = shown(WarehouseNames.META);
@@ -157,7 +161,7 @@ class PartCertificatesTest {
   }
 
   @Test
-  void shouldReplaceWhatSomebodyHasBroken() {
+  void shouldReplaceMalformedSecrets() {
     keep(START);
     X509Certificate other = shown(WarehouseNames.GATEWAY);
     stored.put(
@@ -171,7 +175,7 @@ class PartCertificatesTest {
   }
 
   @Test
-  void shouldPrintNoKey() throws GeneralSecurityException {
+  void shouldNotPrintKeys() throws GeneralSecurityException {
     keep(START);
 
     TlsIdentity identity = identity(WarehouseNames.META);
