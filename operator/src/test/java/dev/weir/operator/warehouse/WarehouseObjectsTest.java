@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every object of a Warehouse is the one in the golden file. */
+/** Compares the objects of a Warehouse with golden files. */
 class WarehouseObjectsTest {
   private static final String FOLDER = "warehouse";
 
@@ -40,7 +40,7 @@ class WarehouseObjectsTest {
   }
 
   @Test
-  void shouldMakeSecretsOf256RandomBitsThatDifferEachTime() {
+  void shouldGenerateDistinctSecretsOf256RandomBits() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
         new WarehouseModel(warehouse, TestingConfig.alone(), "default", List.of(), 1, false);
@@ -60,7 +60,7 @@ class WarehouseObjectsTest {
   }
 
   @Test
-  void shouldNotApplyWhatASecretHolds() {
+  void shouldNotApplySecretData() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
         new WarehouseModel(warehouse, TestingConfig.alone(), "default", List.of(), 1, false);

@@ -20,7 +20,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldListEverythingThatProductionLacksEachWithAnExample() {
+  void shouldListAllMissingProductionRequirementsWithExamples() {
     List<String> problems =
         WarehouseValidation.problems(warehouse("lake", "{profile: Production}"));
 
@@ -31,7 +31,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldRefuseWhatIsManagedByOnePodInProduction() {
+  void shouldRejectSinglePodManagedServicesInProduction() {
     List<String> problems =
         WarehouseValidation.problems(
             warehouse(
@@ -48,7 +48,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldFindNothingWrongWithTheExamples() {
+  void shouldAcceptTheExamples() {
     for (String name : List.of("development", "production", "managed")) {
       assertThat(WarehouseValidation.problems(GoldenYaml.in("warehouse", name, Warehouse.class)))
           .as(name)
@@ -57,7 +57,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldRefuseNamesThatNoServiceCanHave() {
+  void shouldRejectNamesThatAreInvalidForServices() {
     for (String name : List.of("9lives", "a.b", "a".repeat(41))) {
       assertThat(WarehouseValidation.problems(warehouse(name, "{}")))
           .singleElement()
@@ -68,7 +68,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldRefuseADatabaseThatIsNoPostgres() {
+  void shouldRejectANonPostgresDatabaseUrl() {
     for (String url : List.of("jdbc:h2:mem:x", "jdbc:mysql://db/weir")) {
       assertThat(
               WarehouseValidation.problems(
@@ -81,7 +81,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldRefuseAnAddressThatIsNoRedis() {
+  void shouldRejectANonRedisUrl() {
     for (String url : List.of("redis.analytics:6379", "http://redis", "redis://r/many")) {
       assertThat(
               WarehouseValidation.problems(
@@ -93,7 +93,7 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldRefuseAnAddressThatIsNoOpenSearch() {
+  void shouldRejectANonOpenSearchUrl() {
     for (String url : List.of("opensearch.analytics:9200", "redis://search", "https://")) {
       assertThat(
               WarehouseValidation.problems(
