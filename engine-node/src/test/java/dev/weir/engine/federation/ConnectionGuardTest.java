@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What connections are refused for. Nothing here opens one. */
+/** Tests which connection settings are rejected. No test opens a connection. */
 class ConnectionGuardTest {
   private static ConnectionSettings settings(String host, String property) {
     return ConnectionSettings.parse(
@@ -38,7 +38,7 @@ class ConnectionGuardTest {
         "options",
         "APPLICATIONNAME"
       })
-  void shouldRefusePropertiesThatReachFilesOrClasses(String property) {
+  void shouldRejectPropertiesThatAccessFilesOrClasses(String property) {
     assertThatThrownBy(() -> settings("db.example.com", property))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining(property);
@@ -56,7 +56,7 @@ class ConnectionGuardTest {
         "sessionVariables",
         "socketFactory"
       })
-  void shouldRefuseThemForMySqlToo(String property) {
+  void shouldRejectUnsafeMySqlProperties(String property) {
     String json =
         "{\"type\":\"MySQL\",\"host\":\"h\",\"database\":\"d\",\"properties\":{\"%s\":\"x\"}}"
             .formatted(property);
@@ -66,22 +66,22 @@ class ConnectionGuardTest {
   }
 
   @Test
-  void shouldTakeHarmlessProperties() {
+  void shouldAcceptHarmlessProperties() {
     assertThat(settings("db.example.com", "ApplicationName").properties()).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"db/x?socketFactory=a", "a,b", "a:5432", "u@h", "", "-a", "a b", "[::1]", "a&b=c"})
-  void shouldRefuseHostsThatAreMore(String host) {
+  void shouldRejectMalformedHosts(String host) {
     assertThatThrownBy(() -> settings(host, "ApplicationName"))
         .isInstanceOf(WeirException.class)
-        .hasMessageContaining("is no host");
+        .hasMessageContaining("is not a valid host");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"weir", "default", "temp", "Crm", "a-b", "1a", "pg_catalog"})
-  void shouldRefuseNamesThatQueriesNeed(String name) {
+  void shouldRejectReservedAndInvalidNames(String name) {
     String json = "{\"type\":\"PostgreSQL\",\"host\":\"h\",\"database\":\"d\"}";
     assertThatThrownBy(() -> ConnectionSettings.parse(name, json))
         .isInstanceOf(WeirException.class)
@@ -107,7 +107,7 @@ class ConnectionGuardTest {
     "fd00::5, true",
     "192.0.2.7, true"
   })
-  void shouldCloseAddressesWhereNoDatabaseIs(String address, boolean open) {
+  void shouldBlockMetadataAndLinkLocalAddresses(String address, boolean open) {
     InetAddress found = InetAddress.ofLiteral(address);
     if (open) {
       assertThatCode(() -> ConnectionGuard.check("db", found)).doesNotThrowAnyException();

@@ -19,11 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Queries over tables of a real MariaDB on this machine. */
+/** Tests queries on tables of a real local MariaDB. */
 @Timeout(120)
 class MySqlTablesIT {
   /**
-   * Each must find the same rows there as in the warehouse, which compares texts by their bytes.
+   * Each condition must match the same rows in MariaDB as in the warehouse, where string comparison
+   * is binary.
    */
   private static final String[] CONDITIONS = {
     "name = 'abc'",
@@ -162,7 +163,7 @@ class MySqlTablesIT {
   }
 
   @Test
-  void shouldFindTheSameRowsThere() {
+  void shouldMatchTheSameRowsAsTheWarehouse() {
     node.administer("CREATE TABLE copy PRIMARY KEY (id) AS SELECT * FROM erp.shop.kinds");
     for (String condition : CONDITIONS) {
       String query = "SELECT list(id ORDER BY id)::VARCHAR FROM %s WHERE " + condition;
@@ -209,7 +210,7 @@ class MySqlTablesIT {
   }
 
   @Test
-  void shouldLetTheDatabaseChooseRows() {
+  void shouldPushDownFilters() {
     assertThat(
             rows("EXPLAIN SELECT name FROM erp.shop.many WHERE id IN (3, 4) AND name LIKE 'n%4'"))
         .contains("SELECT `id`, `name` FROM `shop`.`many` WHERE (`id` IN (?, ?) AND `name` LIKE ?");
@@ -224,11 +225,13 @@ class MySqlTablesIT {
   }
 
   @Test
-  void shouldSayWhyItCannotConnect() throws Exception {
+  void shouldReportWhyItCannotConnect() throws Exception {
     Path password = folder.resolve("secrets/shop-reader/password");
     Files.writeString(password, "swordfish");
     assertFails(
-        () -> create("no", "shop", ""), ErrorCode.UNAVAILABLE, "refuses the user or the password");
+        () -> create("no", "shop", ""),
+        ErrorCode.UNAVAILABLE,
+        "rejected the user name or password");
     Files.writeString(password, TestingPostgres.PASSWORD);
     assertFails(() -> create("no", "other", ""), ErrorCode.PERMISSION_DENIED, "'other'");
     assertFails(
@@ -242,7 +245,7 @@ class MySqlTablesIT {
   }
 
   @Test
-  void shouldStopTheDatabaseWithTheQuery() throws Exception {
+  void shouldCancelTheRemoteQuery() throws Exception {
     String running =
         "SELECT count(*) FROM information_schema.processlist WHERE user = 'reader' AND command = 'Query'";
     QueryHandle query = node.gateway().submit(request("SELECT nothing FROM erp.shop.slow"));

@@ -16,7 +16,7 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.Test;
 
-/** What a database is asked. */
+/** Tests the SQL that is sent to an external database. */
 class OutsideQueryTest {
   private static final ConnectionSettings CRM =
       ConnectionSettings.parse(
@@ -47,7 +47,7 @@ class OutsideQueryTest {
   }
 
   @Test
-  void shouldQuoteNamesAndTakeValuesApart() {
+  void shouldQuoteNamesAndBindValues() {
     OutsideQuery query =
         query(
             Expressions.and(
@@ -62,7 +62,7 @@ class OutsideQueryTest {
   }
 
   @Test
-  void shouldOrderTextsByTheirBytes() {
+  void shouldCompareStringsInBinaryOrder() {
     assertThat(where(Expressions.lessThan("Full \"name\"", "m"))).endsWith("COLLATE \"C\" < ?");
     OutsideQuery prefix = query(Expressions.startsWith("Full \"name\"", "50%_|"), 0);
     assertThat(prefix.sql()).endsWith("COLLATE \"C\" LIKE ? ESCAPE '|'");
@@ -82,7 +82,7 @@ class OutsideQueryTest {
   }
 
   @Test
-  void shouldFindUuidsByTheirText() {
+  void shouldMatchUuidsByTheirString() {
     String text = "6f1c2d3e-0000-4000-8000-000000000001";
     assertThat(query(Expressions.equal("key", text), 0).parameters())
         .isEqualTo(List.of(UUID.fromString(text)));

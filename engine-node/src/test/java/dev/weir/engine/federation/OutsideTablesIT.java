@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Queries over tables of a real PostgreSQL on this machine. */
+/** Tests queries on tables of a real local PostgreSQL. */
 @Timeout(120)
 class OutsideTablesIT {
   @TempDir static Path folder;
@@ -108,7 +108,7 @@ class OutsideTablesIT {
   }
 
   @Test
-  void shouldJoinTablesOfBothSides() {
+  void shouldJoinExternalAndWarehouseTables() {
     assertThat(
             rows(
                 "SELECT a.name, max(f.late) FROM flights f JOIN crm.public.airlines a"
@@ -152,9 +152,9 @@ class OutsideTablesIT {
         .isEqualTo("[[2,\"it's\"]]");
   }
 
-  /** By them others are kept from results whose tables they may not read. */
+  /** The table names are used to deny other users access to results of tables they may not read. */
   @Test
-  void shouldNameTheTablesThatWereRead() {
+  void shouldRecordTheTablesThatWereRead() {
     assertThat(node.run(request("SELECT max(id) FROM crm.public.many")).status().stats().tables())
         .containsExactly(new PinnedTable("crm.public.many", null, null));
   }
@@ -166,7 +166,7 @@ class OutsideTablesIT {
   }
 
   @Test
-  void shouldLetTheDatabaseChooseColumnsAndRows() {
+  void shouldPushDownProjectionsAndFilters() {
     assertThat(plan("SELECT name FROM crm.public.many WHERE id IN (3, 4) AND name LIKE 'n%4'"))
         .contains(
             "SELECT \\\"id\\\"::int4, \\\"name\\\"::text FROM \\\"public\\\".\\\"many\\\" WHERE")
@@ -181,13 +181,13 @@ class OutsideTablesIT {
         .doesNotContain("many\\\" LIMIT");
     assertThat(rows("SELECT id FROM crm.public.many ORDER BY id DESC LIMIT 2"))
         .isEqualTo("[[100000],[99999]]");
-    // The engine compares bytes, whatever the collation there.
+    // DuckDB's string comparison is binary, regardless of the remote collation.
     assertThat(rows("SELECT code FROM crm.public.airlines WHERE code > 'X'"))
         .isEqualTo("[[\"ua\"]]");
   }
 
   @Test
-  void shouldNotKeepResults() throws Exception {
+  void shouldNotCacheResults() throws Exception {
     String sql = "SELECT fee FROM crm.public.airlines WHERE code = 'AA'";
     assertThat(rows(sql)).isEqualTo("[[\"1.50\"]]");
     postgres.run("UPDATE airlines SET fee = 3 WHERE code = 'AA'");
@@ -196,7 +196,7 @@ class OutsideTablesIT {
   }
 
   @Test
-  void shouldBeReadByThoseWhoMay() {
+  void shouldBeReadableOnlyByAuthorizedUsers() {
     Policy none = Policy.newBuilder().setHash("none").build();
     Policy some =
         Policy.newBuilder()
@@ -207,7 +207,9 @@ class OutsideTablesIT {
             .build();
     node.warehouse().meta().grant("ada", "crm.public.airlines", none);
     assertFails(
-        () -> rows("SELECT * FROM crm.public.airlines"), ErrorCode.TABLE_NOT_FOUND, "no table");
+        () -> rows("SELECT * FROM crm.public.airlines"),
+        ErrorCode.TABLE_NOT_FOUND,
+        "does not exist");
     node.warehouse().meta().grant("ada", "crm.public.airlines", some);
     assertThat(rows("SELECT code, name FROM crm.public.airlines")).isEqualTo("[[\"AA\",\"***\"]]");
     node.warehouse().meta().grant("ada", "crm.public.airlines", EVERYTHING);
@@ -222,25 +224,28 @@ class OutsideTablesIT {
       Policy.newBuilder().addPrivileges(Privilege.SELECT).setHash("everything").build();
 
   @Test
-  void shouldSayWhatIsGone() throws Exception {
+  void shouldReportDroppedTablesAndColumns() throws Exception {
     postgres.run("ALTER TABLE goes RENAME old TO fresh");
     assertFails(() -> rows("SELECT old FROM crm.public.goes"), ErrorCode.COLUMN_NOT_FOUND, "old");
     assertThat(rows("SELECT fresh FROM crm.public.goes")).isEqualTo("[]");
     postgres.run("DROP TABLE goes");
-    assertFails(() -> rows("SELECT id FROM crm.public.goes"), ErrorCode.TABLE_NOT_FOUND, "is gone");
+    assertFails(
+        () -> rows("SELECT id FROM crm.public.goes"),
+        ErrorCode.TABLE_NOT_FOUND,
+        "no longer exists");
     assertThat(json(create("crm", "crm-reader", postgres.port(), ""))).endsWith(",6]]");
     assertFails(() -> rows("SELECT id FROM crm.public.goes"), ErrorCode.TABLE_NOT_FOUND, "goes");
-    // What is wrong with the statement itself needs no database.
+    // Errors in the statement itself are detected without contacting the database.
     assertFails(() -> rows("SELECT nam FROM crm.public.slow"), ErrorCode.COLUMN_NOT_FOUND, "nam");
   }
 
   @Test
-  void shouldSayWhyItCannotConnect() throws Exception {
+  void shouldReportWhyItCannotConnect() throws Exception {
     secret("wrong", "swordfish");
     assertFails(
         () -> create("crm2", "wrong", postgres.port(), ""),
         ErrorCode.UNAVAILABLE,
-        "refuses the user or the password");
+        "rejected the user name or password");
     assertFails(
         () -> create("crm2", "nowhere", postgres.port(), ""),
         ErrorCode.UNAVAILABLE,
@@ -249,14 +254,14 @@ class OutsideTablesIT {
       assertFails(
           () -> create("crm2", "wrong", silent.getLocalPort(), ",\"timeoutSeconds\":1"),
           ErrorCode.DEADLINE_EXCEEDED,
-          "has not answered within 1 s");
+          "did not respond within 1 s");
     }
     Files.writeString(folder.resolve("secrets/wrong/host"), "db.example.com");
     assertFails(
         () -> create("crm2", "wrong", postgres.port(), ""),
         ErrorCode.PERMISSION_DENIED,
         "for another host");
-    // It is there all the same, and says why it does not work until it does.
+    // The connection is still created, and shows its error until it works.
     assertThat(json(node.administer("SHOW CONNECTIONS")))
         .contains("[\"crm\",\"PostgreSQL\",\"127.0.0.1\",\"postgres\",\"crm-reader\"]")
         .contains("[\"crm2\",\"PostgreSQL\",\"127.0.0.1\",\"postgres\",\"wrong\"]");
@@ -274,7 +279,7 @@ class OutsideTablesIT {
   }
 
   @Test
-  void shouldStopTheDatabaseWithTheQuery() throws Exception {
+  void shouldCancelTheRemoteQuery() throws Exception {
     String running =
         "SELECT count(*) FROM pg_stat_activity WHERE usename = 'reader' AND state = 'active'";
     QueryHandle query = node.gateway().submit(request("SELECT nothing FROM crm.public.slow"));
@@ -290,7 +295,7 @@ class OutsideTablesIT {
   }
 
   @Test
-  void shouldRefuseMoreRowsThanAConnectionGives() {
+  void shouldEnforceTheConnectionRowLimit() {
     create("few", "crm-reader", postgres.port(), ",\"rowsMax\":1000,\"schemas\":[\"public\"]");
     assertFails(
         () -> rows("SELECT max(name) FROM few.public.many"),

@@ -7,7 +7,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Values in the statement, where a copy takes no parameters. */
+/** Tests how parameters are inlined as literals, because COPY does not accept parameters. */
 class PostgresCopyTest {
   private static String copied(String sql, Object... values) {
     return PostgresCopy.statement(new OutsideQuery(sql, List.of(values)));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A connection reads the names, types, values and time zone that PostgreSQL has now. */
+/** Tests that a connection uses PostgreSQL's current names, types, values and time zone. */
 @Timeout(120)
 class PostgresCurrentStateIT {
   @TempDir static Path folder;
@@ -83,7 +83,7 @@ class PostgresCurrentStateIT {
     postgres.close();
   }
 
-  /** The rows as JSON, with single quotes. */
+  /** Returns the rows as JSON with single quotes. */
   private static String rows(String sql) {
     return json(node.run(request(sql))).replace('"', '\'');
   }
@@ -159,11 +159,11 @@ class PostgresCurrentStateIT {
   }
 
   @Test
-  void shouldRefuseRowsOfATableThatChangesDuringTheStatement() throws Exception {
+  void shouldRejectRowsOfATableThatChangesDuringTheStatement() throws Exception {
     QueryHandle query;
     try (Connection owner = postgres.connect();
         Statement statement = owner.createStatement()) {
-      // The change is invisible to the first check, and its lock holds the fetch until it commits.
+      // The change is invisible to the first check, and its lock blocks the fetch until it commits.
       owner.setAutoCommit(false);
       statement.execute(
           "ALTER TABLE races ALTER qty TYPE numeric(6,1); UPDATE races SET qty = 1.4");
@@ -225,7 +225,7 @@ class PostgresCurrentStateIT {
   }
 
   @Test
-  void shouldReadNumbersExactlyOrRefuseThem() {
+  void shouldReadNumbersExactlyOrRejectThem() {
     assertThat(rows("SELECT m, ms, hundreds, tiny, ns FROM db.public.sums WHERE m > 0"))
         .isEqualTo("[['1999.99',['1.50'],'123400','0.00012',['12345678901234567890123.4567']]]");
     assertThat(rows("SELECT sum(m) FROM db.public.sums")).isEqualTo("[['1999.98']]");

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 import org.mariadb.jdbc.Driver;
 
 /**
- * A real MariaDB on this machine, with a database {@code shop} and the user of {@link
- * TestingPostgres}.
+ * A real local MariaDB with a database {@code shop} and the same user as {@link TestingPostgres}.
  */
 final class TestingMariaDb implements AutoCloseable {
   private static final String USERS =
@@ -39,7 +38,7 @@ final class TestingMariaDb implements AutoCloseable {
     this.port = port;
   }
 
-  /** Its data are made in {@code folder}. */
+  /** Starts a server with its data in {@code folder}. */
   static TestingMariaDb start(Path folder) throws Exception {
     Path program =
         first(
@@ -134,7 +133,7 @@ final class TestingMariaDb implements AutoCloseable {
     return new Driver().connect("jdbc:mariadb://127.0.0.1:" + port + "/shop", properties);
   }
 
-  /** Runs statements as the owner of everything. */
+  /** Runs statements as the superuser. */
   void run(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
@@ -142,7 +141,7 @@ final class TestingMariaDb implements AutoCloseable {
     }
   }
 
-  /** The first value of a query. */
+  /** Returns the first value of a query's result. */
   String ask(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();

@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * A real PostgreSQL on this machine, in the time zone Pacific/Auckland, whose user {@code reader}
- * needs a password.
+ * A real local PostgreSQL in the time zone Pacific/Auckland, with a password-protected user {@code
+ * reader}.
  */
 final class TestingPostgres implements AutoCloseable {
   static final String USER = "reader";
@@ -20,7 +20,7 @@ final class TestingPostgres implements AutoCloseable {
   private final EmbeddedPostgres server;
   private final Path folder;
 
-  /** Its data are made in {@code folder}. */
+  /** Starts a server with its data in {@code folder}. */
   TestingPostgres(Path folder) throws IOException, SQLException {
     this.folder = folder;
     server =
@@ -40,7 +40,7 @@ final class TestingPostgres implements AutoCloseable {
     return server.getPort();
   }
 
-  /** Changes the server's configuration file, and waits until new sessions have the value. */
+  /** Changes the server's configuration file and waits until new sessions see the value. */
   private void configure(String name, String value) throws SQLException {
     run("ALTER SYSTEM SET " + name + " = '" + value + "'");
     String loaded = ask("SELECT pg_conf_load_time()");
@@ -50,7 +50,7 @@ final class TestingPostgres implements AutoCloseable {
     }
   }
 
-  /** Offers TLS with the self-signed certificate {@code server.crt} in the data folder. */
+  /** Enables TLS with the self-signed certificate {@code server.crt} in the data directory. */
   void enableTls() throws IOException, InterruptedException, SQLException {
     String command =
         "openssl req -x509 -newkey rsa:2048 -nodes -days 1 -keyout server.key -out server.crt"
@@ -62,12 +62,12 @@ final class TestingPostgres implements AutoCloseable {
     configure("ssl", "on");
   }
 
-  /** A connection of the owner of everything. */
+  /** Opens a superuser connection. */
   Connection connect() throws SQLException {
     return server.getPostgresDatabase().getConnection();
   }
 
-  /** Runs statements as the owner of everything. */
+  /** Runs statements as the superuser. */
   void run(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
@@ -75,7 +75,7 @@ final class TestingPostgres implements AutoCloseable {
     }
   }
 
-  /** The first value of a query. */
+  /** Returns the first value of a query's result. */
   String ask(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What can be said of Trino without one. */
+/** Tests the Trino dialect without a Trino server. */
 class TrinoDialectTest {
   private final TrinoDialect dialect = new TrinoDialect();
 
@@ -38,14 +38,14 @@ class TrinoDialectTest {
         "array(uuid) | string | json_format(CAST(transform(\"c\", v0 -> CAST(CAST(v0 AS varchar) AS json)) AS json))",
         "interval day to second | string | CAST(\"c\" AS varchar)"
       })
-  void shouldReadTypes(String source, String type, String read) {
+  void shouldMapTypes(String source, String type, String read) {
     var column = new OutsideColumn("c", dialect.type(source, 0, 0, 1), source);
     assertThat(column.type()).hasToString(type);
     assertThat(dialect.read(column)).isEqualTo(read);
   }
 
   @Test
-  void shouldFindWhatTheSqlEngineFinds() {
+  void shouldMatchTheSameRowsAsDuckDb() {
     var ratio = new OutsideColumn("r", Types.DoubleType.get(), "double");
     assertThat(dialect.compared(ratio, DatabaseDialect.Comparison.LESS, List.of(1.0)))
         .isEqualTo("\"r\"");
@@ -53,7 +53,7 @@ class TrinoDialectTest {
         .isEqualTo("IF(is_nan(\"r\"), infinity(), \"r\")");
   }
 
-  /** The server here says that its answer is at another name of this machine. */
+  /** The stub server's response points to another host name of the local machine. */
   @Test
   void shouldNotFollowAServerToAnotherHost() throws Exception {
     assertRefused("\"nextUri\":\"http://localhost:%d/next\"", "another host: localhost");

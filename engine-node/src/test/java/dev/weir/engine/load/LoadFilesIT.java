@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Loads of several files, and the warnings about doubtful content. */
+/** Tests loads of several files, and the warnings about suspicious content. */
 class LoadFilesIT {
   @TempDir Path folder;
   private TestingStatements db;
@@ -121,7 +121,7 @@ class LoadFilesIT {
         "k,n~a,4~b,n/a~c,7 | line 3, column n: 'n/a' | NULL 'n/a'",
         "k,n~a,4~b,n/a~c,-~d,7 | line 3, column n: 'n/a' | NULL_VALUES '-,n/a'"
       })
-  void shouldWarnWithAnOptionThatSettlesIt(String rows, String place, String option)
+  void shouldSuggestTheOptionThatResolvesAWarning(String rows, String place, String option)
       throws Exception {
     String text = rows.replace('~', '\n');
 
@@ -132,7 +132,7 @@ class LoadFilesIT {
   }
 
   @Test
-  void shouldKeepInstantsApart() throws Exception {
+  void shouldKeepDifferentInstantsDistinct() throws Exception {
     String text = "id,seen\n1,2025-07-01 12:00:00\n2,2025-07-01T12:00:00-04:00\n";
 
     Thrown.by(() -> load("PRIMARY_KEY id", text)).says("line 2").says("TIME_ZONE");
@@ -153,7 +153,7 @@ class LoadFilesIT {
         .containsExactly("true,1,null,null,2", "false,null,s,null,null");
   }
 
-  /** Loads the texts as the files f0, f1 and so on, and returns the result as text. */
+  /** Loads the strings as files f0, f1 and so on, and returns the result as text. */
   private String load(String options, String... texts) throws Exception {
     List<String> files = new ArrayList<>();
     for (String text : texts) {

@@ -40,7 +40,7 @@ class LoadIT {
     db = connect(folder);
   }
 
-  /** The database in its store, which differs between classes. */
+  /** Creates the database. Subclasses use another store. */
   TestingStatements connect(Path root) throws IOException {
     return new TestingStatements(root);
   }
@@ -63,7 +63,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldLoadCsvOfTextWithHeader() throws Exception {
+  void shouldLoadAnAllTextCsvWithHeader() throws Exception {
     db.run("CREATE TABLE t (code VARCHAR PRIMARY KEY, name VARCHAR)");
 
     db.run(copy(file("a.csv", "code,name\nATL,Atlanta\nBOS,Boston\n"), ""));
@@ -74,21 +74,22 @@ class LoadIT {
   }
 
   @Test
-  void shouldReadByTheNamesOfTheTable() throws Exception {
+  void shouldDetectTheHeaderByTheTableColumnNames() throws Exception {
     db.run("CREATE TABLE t (land VARCHAR PRIMARY KEY, \"2021\" BIGINT, \"2022\" BIGINT)");
 
     db.run(copy(file("years.csv", "land,2022,2021\nChile,8,7\n"), ""));
     Thrown.by(() -> db.run(copy(file("c.csv", "land,2021,2022\nPeru,3.7,1\n"), "")))
-        .says("line 2, column 2021: '3.7' is no BIGINT")
+        .says("line 2, column 2021: '3.7' is not a valid BIGINT")
         .hints("ON_ERROR 'report'");
     CommandResult told = db.run(copy(file("z.csv", "land,2021,2022\nPeru,007,1\n"), ""));
 
     assertThat(db.rows("SELECT * FROM t ORDER BY 1")).containsExactly("Chile,7,8", "Peru,7,1");
-    assertThat(told.rows().getFirst().toString()).contains("column 2021: '007' loses the zeros");
+    assertThat(told.rows().getFirst().toString())
+        .contains("column 2021: '007' loses its leading zeros");
   }
 
   @Test
-  void shouldTellWhatItRounds() throws Exception {
+  void shouldWarnAboutRoundedValues() throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, price DECIMAL(9, 2))");
 
     CommandResult told = db.run(copy(file("p.csv", "id,price\n1,2.50\n2,1.005\n"), ""));
@@ -99,7 +100,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldCutNanoseconds() throws Exception {
+  void shouldTruncateNanoseconds() throws Exception {
     Path file =
         parquet("n.parquet", "SELECT 1 AS id, TIMESTAMP_NS '2024-12-31 23:59:59.999999999' AS at");
 
@@ -109,7 +110,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldRefuseRaggedCsvWhole() throws Exception {
+  void shouldRejectARaggedCsvEntirely() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, a INTEGER, b INTEGER)");
     Path ragged = file("r.csv", "id,a,b\n1,2,3\n4,5\n7,8,9\n");
     Path wrong = file("w.csv", "id,a,b\n1,2,3\n4,x,6\n");
@@ -163,7 +164,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldGenerateKeyAndGoOn() throws Exception {
+  void shouldContinueGeneratedKeysAcrossLoads() throws Exception {
     Path file = parquet("f.parquet", "SELECT 'x' || range AS name FROM range(500)");
 
     db.run(copy(file, "GENERATE_KEY id"));
@@ -188,7 +189,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldRefuseDamagedParquet() throws Exception {
+  void shouldRejectCorruptParquet() throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, s VARCHAR)");
     Path whole =
         parquet("w.parquet", "SELECT range AS id, hash(range)::VARCHAR AS s FROM range(50000)");
@@ -209,7 +210,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldReadOnlyImportFoldersAndOnlyForAdministrators() throws Exception {
+  void shouldReadOnlyImportDirectoriesAndOnlyForAdministrators() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY)");
     Path inside = file("in.csv", "id\n1\n");
     Path outside = Files.writeString(folder.resolve("out.csv"), "id\n2\n");
@@ -231,7 +232,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldLoadUploadOfItsSenderOnly() throws Exception {
+  void shouldLoadAnUploadOnlyForItsUploader() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY)");
     byte[] body = "id\n1\n2\n".getBytes(StandardCharsets.UTF_8);
     Upload upload =
@@ -247,7 +248,7 @@ class LoadIT {
 
   @ParameterizedTest
   @CsvSource({"csv,gzip", "csv,zstd", "csv,none", "json,gzip", "json,zstd", "json,none"})
-  void shouldLoadWhatIsCompressedWhateverItIsCalled(String format, String compression)
+  void shouldDetectCompressionRegardlessOfTheFileName(String format, String compression)
       throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, name VARCHAR)");
     Path file = folder.resolve("packed");
@@ -275,7 +276,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldLoadAnObjectOfTheStore() throws Exception {
+  void shouldLoadAnObjectFromTheStore() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, name VARCHAR)");
     byte[] rows = "1;Ada\n2;Grace\n".getBytes(StandardCharsets.UTF_8);
     var unused =
@@ -293,7 +294,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldNotLoadAnotherObjectThanTheOneThatIsMeant() throws Exception {
+  void shouldRejectAnObjectWithTheWrongChecksum() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY)");
     var unused =
         db.engine()
@@ -324,7 +325,7 @@ class LoadIT {
   }
 
   @Test
-  void shouldRefuseALoadThatNeedsMoreMemoryThanItMayHave() throws Exception {
+  void shouldRejectALoadThatExceedsTheMemoryLimit() throws Exception {
     try (TestingStatements small =
         new TestingStatements(folder.resolve("small"), LoadIT::littleMemory)) {
       Path file =

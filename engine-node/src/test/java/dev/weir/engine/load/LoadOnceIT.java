@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A load with an id happens once, however often and by however many it is sent. */
+/**
+ * Tests that a load with an ID is applied only once, even if it is sent repeatedly or concurrently.
+ */
 @Timeout(180)
 class LoadOnceIT {
   private static final String TABLE = "CREATE TABLE t (id BIGINT, name VARCHAR, PRIMARY KEY (id))";
@@ -47,7 +49,7 @@ class LoadOnceIT {
   }
 
   @Test
-  void shouldAddTheRowsOnceInTheCommitThatRecordsThem() throws Exception {
+  void shouldAddTheRowsAndTheLoadIdInOneCommit() throws Exception {
     db.run(TABLE);
 
     // When
@@ -63,12 +65,12 @@ class LoadOnceIT {
     assertThat(db.table("t").currentSnapshot()).isEqualTo(table.currentSnapshot());
     assertThat(db.rows("SELECT id, name FROM t ORDER BY id")).containsExactly("1,Ada", "2,Grace");
 
-    // When rows and snapshots are gone, the load still has happened
+    // The load stays recorded after its rows and snapshots are removed
     db.run("TRUNCATE t");
     db.table("t").expireSnapshots().expireOlderThan(System.currentTimeMillis() + 1).commit();
     assertThat(load(NUMBERED)).isZero();
 
-    // But another is another
+    // But a different ID is a new load
     assertThat(load(NUMBERED.replace("a.csv", "b.csv"))).isEqualTo(2);
   }
 
@@ -78,7 +80,7 @@ class LoadOnceIT {
         "FORMAT csv, GENERATE_KEY 'id', LOAD_ID 'x'",
         "FORMAT csv, PRIMARY_KEY 'name', LOAD_ID 'x'"
       })
-  void shouldRememberTheLoadThatMakesTheTable(String options) throws Exception {
+  void shouldRecordTheLoadThatCreatesTheTable(String options) throws Exception {
     assertThat(load(options)).isEqualTo(2);
     assertThat(load(options)).isZero();
     assertThat(db.rows("SELECT count(*) FROM t")).containsExactly("2");
@@ -101,7 +103,7 @@ class LoadOnceIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"error", "replace"})
-  void shouldRememberAnEmptyFile(String onConflict) throws Exception {
+  void shouldRecordALoadOfAnEmptyFile(String onConflict) throws Exception {
     db.run(TABLE);
     Files.writeString(file, "id,name\n");
     String options = "FORMAT csv, ON_CONFLICT '" + onConflict + "', LOAD_ID 'empty'";
@@ -115,7 +117,7 @@ class LoadOnceIT {
   }
 
   @Test
-  void shouldNotRememberALoadThatFailed() throws Exception {
+  void shouldNotRecordAFailedLoad() throws Exception {
     db.run(TABLE);
     Files.writeString(file, "id,name\n1,Ada\n1,Grace\n");
     String options = "FORMAT csv, LOAD_ID 'x'";
@@ -128,7 +130,7 @@ class LoadOnceIT {
   }
 
   @Test
-  void shouldHappenOnceWhenManySendItAtOnce() throws Exception {
+  void shouldApplyConcurrentDuplicatesOnce() throws Exception {
     db.run(TABLE);
     int senders = 6;
     CyclicBarrier together = new CyclicBarrier(senders);
@@ -154,7 +156,7 @@ class LoadOnceIT {
   }
 
   @Test
-  void shouldLimitWhatATableRemembersAndHowLongAnIdIs() throws Exception {
+  void shouldLimitTheNumberAndLengthOfLoadIds() throws Exception {
     db.run(TABLE);
     UpdateProperties many = db.table("t").updateProperties();
     for (int i = 0; i < LoadRecord.RECORDS_MAX; i++) {

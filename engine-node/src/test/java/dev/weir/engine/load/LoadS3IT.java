@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The same over a bucket. */
+/** Runs the load tests against an S3 bucket. */
 class LoadS3IT extends LoadIT {
   private static TestingBucket bucket;
 

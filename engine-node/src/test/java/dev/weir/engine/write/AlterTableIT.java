@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Options and comments of a table that is there. */
+/** Tests changing the options and comments of an existing table. */
 class AlterTableIT {
   private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
 
@@ -32,7 +32,7 @@ class AlterTableIT {
   }
 
   @Test
-  void shouldSetTheOptionsThatCreateTableTakes() throws Exception {
+  void shouldSetTheOptionsThatCreateTableAccepts() throws Exception {
     db.run(
         "ALTER TABLE T SET (target_file_size = '20KB', ROW_GROUP_ROWS = 2_048, comment = 'what',"
             + " 'history.expire.min-snapshots-to-keep' = '3')");
@@ -47,14 +47,14 @@ class AlterTableIT {
     assertThat(db.run("SHOW CREATE TABLE t").rows().toString())
         .contains("target_file_size = '20000'", "row_group_rows = '2048'");
 
-    // And what is written from now on is as they say
+    // And later writes use the new options
     db.run("INSERT INTO t SELECT range, md5(range::VARCHAR) FROM range(20000)");
     assertThat(db.table("t").currentSnapshot().summary().get("added-data-files"))
         .satisfies(files -> assertThat(Integer.parseInt(files)).isGreaterThan(1));
   }
 
   @Test
-  void shouldRefuseWhatIsNoOptionOrCannotChange() {
+  void shouldRejectUnknownAndImmutableOptions() {
     for (Map.Entry<String, String> wrong :
         Map.of(
                 "target_file_siz = 1", "Did you mean target_file_size",
@@ -75,7 +75,7 @@ class AlterTableIT {
   }
 
   @Test
-  void shouldCommentAColumnAndTakeTheCommentBack() throws Exception {
+  void shouldSetAndRemoveAColumnComment() throws Exception {
     db.run("ALTER TABLE t ALTER COLUMN NAME COMMENT 'its ''name'''");
     assertThat(db.table("t").schema().findField("name").doc()).isEqualTo("its 'name'");
 
@@ -90,7 +90,7 @@ class AlterTableIT {
   }
 
   @Test
-  void shouldAskForTheRightToAlter() {
+  void shouldRequireTheAlterPrivilege() {
     for (String change : new String[] {"SET (comment = 'x')", "ALTER COLUMN name COMMENT 'x'"}) {
       Thrown.by(() -> db.runAs(CLERK, "ALTER TABLE t " + change)).has(ErrorCode.PERMISSION_DENIED);
     }

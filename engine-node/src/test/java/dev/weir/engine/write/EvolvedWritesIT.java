@@ -15,10 +15,10 @@ import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rows that are rewritten from files older than the schema keep all that they have. */
+/** Tests that rows keep their values when files written with an older schema are rewritten. */
 class EvolvedWritesIT {
   @Test
-  void shouldKeepFieldsThatWereRenamedAndDefaults(@TempDir Path folder) throws Exception {
+  void shouldPreserveRenamedFieldsAndDefaults(@TempDir Path folder) throws Exception {
     try (TestingNode node = TestingNode.withStatements(folder)) {
       node.administer(
           "CREATE TABLE t (id BIGINT, s STRUCT(x INTEGER, y VARCHAR), n BIGINT, PRIMARY KEY (id))");
@@ -38,7 +38,7 @@ class EvolvedWritesIT {
   }
 
   @Test
-  void shouldGiveNewRowsTheDefaultOfAColumnTheySayNothingOf(@TempDir Path folder) throws Exception {
+  void shouldUseTheDefaultForAnOmittedColumn(@TempDir Path folder) throws Exception {
     try (TestingNode node = TestingNode.withStatements(folder)) {
       node.administer(
           "CREATE TABLE t (id BIGINT, n BIGINT, PRIMARY KEY (id)) WITH (format_version = 3)");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables with files as other Iceberg engines write them. */
+/** Tests tables with files written by other Iceberg engines. */
 class ExternalWritersIT {
   @TempDir Path folder;
   private TestingStatements db;
@@ -47,7 +47,7 @@ class ExternalWritersIT {
     return new TestingDeletes(warehouse(), folder);
   }
 
-  /** A file with 4, 8 and NaN whose footer has the bounds 4 and 8, as Arrow writes them. */
+  /** Adds a file with 4, 8 and NaN whose footer has the bounds 4 and 8, as Arrow writes it. */
   private void addFileWithNan(String type, String value) throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, x " + type + ")");
     DataFile file =
@@ -91,8 +91,7 @@ class ExternalWritersIT {
   @CsvSource(
       delimiter = '|',
       value = {"DOUBLE | d | x", "STRUCT(v DOUBLE) | struct_pack(v := d) | x.v"})
-  void shouldNotTrustFloatBoundsThatLeaveOutNan(String type, String value, String x)
-      throws Exception {
+  void shouldNotTrustFloatBoundsThatOmitNan(String type, String value, String x) throws Exception {
     addFileWithNan(type, value);
 
     for (String condition :
@@ -131,7 +130,7 @@ class ExternalWritersIT {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, n INT)");
     db.run("INSERT INTO t SELECT range, 0 FROM range(5, 9)");
 
-    // The warning about the omitted column is given after the statement has loaded the table.
+    // The warning about the omitted column is emitted after the statement has loaded the table.
     db.run(
         TestingStatements.context(
             TestingStatements.ADMIN, "INSERT OR REPLACE INTO t (id) VALUES (8)"),

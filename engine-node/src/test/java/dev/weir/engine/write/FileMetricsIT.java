@@ -35,9 +35,9 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
-/** Statistics in manifests against a full scan of the file, for every type and its edges. */
+/** Compares manifest statistics with a full scan of the file, for every type and its edge cases. */
 class FileMetricsIT {
-  /** Values of each type, as SQL, edges first. */
+  /** SQL literals for each type, edge cases first. */
   private static final Map<Type, List<String>> VALUES = new LinkedHashMap<>();
 
   static {
@@ -278,7 +278,7 @@ class FileMetricsIT {
     }
     Object expected = PrintedValue.of(type, scanned);
     if (bound == null) {
-      // Only text of nothing but the greatest character has no shorter upper bound.
+      // Only a string consisting entirely of the highest code point has no truncated upper bound.
       assertThat(lower).isFalse();
       assertThat(expected.toString().codePoints()).allMatch(c -> c == Character.MAX_CODE_POINT);
       return;
@@ -312,7 +312,7 @@ class FileMetricsIT {
   }
 
   @Property(tries = 30)
-  void shouldReadTimestampsAsTheEngineCountsThem(@ForAll long seed) throws Exception {
+  void shouldParseTimestampsLikeDuckDb(@ForAll long seed) throws Exception {
     Random random = new Random(seed);
     StringBuilder sql = new StringBuilder("SELECT * FROM (VALUES ");
     for (int i = 0; i < 50; i++) {

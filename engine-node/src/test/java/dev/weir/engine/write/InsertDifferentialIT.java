@@ -36,8 +36,8 @@ class InsertDifferentialIT {
       List.of("", "", "", "REPLACE", "NOTHING", "UPDATE", "SET");
 
   /**
-   * @param literals of different types, most of which can be cast to the type
-   * @param parameters likewise
+   * @param literals literals of various types, most of which can be cast to the column type
+   * @param parameters parameter values of various types, most of which can be cast too
    */
   private record ColumnKind(String type, List<String> literals, List<Object> parameters) {}
 
@@ -162,7 +162,7 @@ class InsertDifferentialIT {
     compare(Long.getLong("weir.seed", 1), 6, 30);
   }
 
-  /** Each round has every type in one of its tables. */
+  /** Each round covers every type in one of its tables. */
   private void compare(long seed, int rounds, int statementsPerTable) throws Exception {
     Random random = new Random(seed);
     List<Boolean> outcomes = new ArrayList<>();
@@ -247,7 +247,7 @@ class InsertDifferentialIT {
               ? columns
               : columns.subList(0, 1 + random.nextInt(columns.size()));
       List<String> rows = new ArrayList<>();
-      // Weir refuses a key that is twice in the input, so keys are distinct.
+      // Weir rejects duplicate keys in the input, so the keys are distinct.
       for (int id :
           random
               .ints(0, conflict.isEmpty() ? 400 : 8)
@@ -279,7 +279,7 @@ class InsertDifferentialIT {
           };
     }
 
-    /** A literal for an assignment, where DuckDB accepts no subquery. */
+    /** Returns a literal for an assignment, where DuckDB accepts no subquery. */
     private static String assigned(Random random, ColumnKind kind) {
       return pick(
           random, kind.literals().stream().filter(each -> !each.contains("SELECT")).toList());

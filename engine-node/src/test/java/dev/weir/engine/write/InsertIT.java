@@ -24,7 +24,7 @@ class InsertIT {
     db = connect(folder);
   }
 
-  /** The database in its store, which differs between classes. */
+  /** Creates the database. Subclasses use another store. */
   TestingStatements connect(Path root) throws IOException {
     return new TestingStatements(root);
   }
@@ -101,7 +101,7 @@ class InsertIT {
   }
 
   @Test
-  void shouldRefuseBadKeys() throws Exception {
+  void shouldRejectInvalidKeys() throws Exception {
     db.run("CREATE TABLE t (a INTEGER, b VARCHAR, v INTEGER NOT NULL, PRIMARY KEY (a, b))");
     db.run("INSERT INTO t VALUES (1, 'x', 1)");
 
@@ -124,7 +124,7 @@ class InsertIT {
   }
 
   @Test
-  void shouldReplaceRowsOfSameKey() throws InterruptedException {
+  void shouldReplaceRowsWithTheSameKey() throws InterruptedException {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v VARCHAR)");
     db.run("INSERT INTO t SELECT range, 'old' FROM range(100)");
     db.run("INSERT INTO t SELECT range, 'old' FROM range(1000, 1100)");
@@ -150,7 +150,7 @@ class InsertIT {
         .says("column day is DATE");
     Thrown.by(() -> db.run("INSERT INTO t VALUES (1, 2)"))
         .has(ErrorCode.TYPE_MISMATCH)
-        .says("2 values a row are given for 3 columns");
+        .says("2 values per row are given for 3 columns");
     Thrown.by(() -> db.run("INSERT INTO t (id, smal) VALUES (1, 2)"))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .hints("small");
@@ -158,7 +158,7 @@ class InsertIT {
   }
 
   @Test
-  void shouldPlaceErrorsOfInnerQuery() throws InterruptedException {
+  void shouldReportThePositionOfErrorsInTheInnerQuery() throws InterruptedException {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY)");
 
     Thrown.by(() -> db.run("INSERT INTO t\n  SELECT range +\n nope FROM range(3)"))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Values of an INSERT on their way to the columns. */
+/** Tests how the values of an INSERT are converted to their column types. */
 class InsertValuesIT {
   @TempDir Path folder;
   private TestingStatements db;

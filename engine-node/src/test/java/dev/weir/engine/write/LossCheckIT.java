@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files with values that their columns cannot store as they are. */
+/** Tests loading values that their columns cannot store exactly. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LossCheckIT {
   private TestingStatements db;
@@ -71,7 +71,7 @@ class LossCheckIT {
       MAP(VARCHAR, DATE)     | json    | {"k": "2030-01-02 03:04:05"}    | 2030-01-02 03:04:05
       TIMESTAMP[]            | json    | ["2030-01-02 03:04:05+02"]      | 2030-01-02 03:04:05+02
       """)
-  void shouldRefuseANarrowedValue(String type, String format, String value, String shown)
+  void shouldRejectANarrowedValue(String type, String format, String value, String shown)
       throws Exception {
     String copy = copy(type, format, value);
 

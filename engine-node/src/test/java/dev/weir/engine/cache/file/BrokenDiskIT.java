@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cache on a disk that is smaller than the cache may be, or cannot be written at all. */
+/** Tests the file cache on a disk that is smaller than the cache limit, or not writable. */
 @Timeout(60)
 class BrokenDiskIT {
   private static final int FILE_BYTES = 100_000;
@@ -64,7 +64,7 @@ class BrokenDiskIT {
   }
 
   @Test
-  void shouldKeepAsMuchAsTheDiskHolds() throws Exception {
+  void shouldCacheOnlyWhatFitsOnTheDisk() throws Exception {
     for (char name = 'a'; name <= 'h'; name++) {
       assertReadable(name);
     }
@@ -74,7 +74,7 @@ class BrokenDiskIT {
   }
 
   @Test
-  void shouldReadFromMemoryWhileTheDiskCannotBeWritten() throws Exception {
+  void shouldFallBackToMemoryWhileTheDiskIsUnwritable() throws Exception {
     assertReadable('a');
     disk.makeReadOnly();
 
@@ -82,14 +82,14 @@ class BrokenDiskIT {
     assertThat(cache.pathOf(store.locationOf("b.parquet")))
         .doesNotStartWith(disk.folder().toString());
 
-    // What is on the disk is read there.
+    // Files already cached on disk are still read from disk.
     long reads = store.reads();
     assertReadable('a');
     assertThat(store.reads()).isEqualTo(reads);
   }
 
   @Test
-  void shouldReadFromMemoryWhenOthersHaveFilledTheDisk() throws Exception {
+  void shouldFallBackToMemoryWhenOtherProcessesFillTheDisk() throws Exception {
     disk.leaveFree(0);
 
     assertReadable('a');

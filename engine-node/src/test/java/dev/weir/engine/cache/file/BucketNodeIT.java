@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node over a bucket answers as one over a folder. */
+/**
+ * Tests that a node backed by a bucket returns the same results as one backed by a local directory.
+ */
 @Timeout(120)
 class BucketNodeIT {
   @TempDir static Path root;
@@ -56,7 +58,7 @@ class BucketNodeIT {
     }
   }
 
-  /** So that what a query counts does not depend on those before it. */
+  /** Disables the hot tier, so that a query's statistics do not depend on earlier queries. */
   private static EngineConfig withNothingHot(EngineConfig config) {
     return config.withCaches(config.caches().withHotBytesMax(0));
   }
@@ -101,7 +103,7 @@ class BucketNodeIT {
         "SELECT count(*) FROM north",
         "SELECT max(amount) FROM orders WHERE region = 'nowhere'"
       })
-  void shouldAnswerAndCountTheSame(String sql) {
+  void shouldReturnTheSameResultsAndStatistics(String sql) {
     QueryHandle far = remote.run(sql);
     QueryHandle near = local.run(sql);
 
@@ -120,13 +122,13 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldCountBytesThatItReads() {
+  void shouldCountBytesRead() {
     assertThat(remote.run("SELECT sum(amount) FROM orders").status().stats().bytesRead())
         .isPositive();
   }
 
   @Test
-  void shouldFilterLikeADashboard() {
+  void shouldApplyDashboardFilters() {
     QueryRequest plain = request("SELECT count(*), sum(amount) FROM orders");
     List<TableFilter> filters =
         List.of(
@@ -154,7 +156,7 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldFetchTheColumnsThatQueriesRead() {
+  void shouldFetchOnlyTheColumnsThatQueriesRead() {
     String wide =
         "CREATE TABLE wide PRIMARY KEY (id) AS SELECT range AS id, hash(range) AS a,"
             + " hash(range + 1) AS b, {'x': hash(range + 2)} AS c, 'n' || range AS t FROM range(300000)";
@@ -185,7 +187,7 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldAnswerRightOverACopyThatIsDamaged() throws Exception {
+  void shouldReturnCorrectResultsWhenACachedCopyIsCorrupt() throws Exception {
     remote.administer(
         "CREATE TABLE damaged PRIMARY KEY (id) AS SELECT range AS id, hash(range) AS h FROM"
             + " range(300000)");
@@ -216,7 +218,7 @@ class BucketNodeIT {
     try (Stream<Path> copies = Files.walk(cache)) {
       for (Path copy : copies.filter(file -> file.toString().endsWith(".parquet")).toList()) {
         try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-          if (channel.size() > FileMaps.WHOLE_BYTES) { // those of other tests are smaller
+          if (channel.size() > FileMaps.WHOLE_BYTES) { // the files of other tests are smaller
             damage.to(channel, channel.size());
           }
         }
@@ -229,7 +231,7 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldExplainTheSame() {
+  void shouldExplainTheSamePlan() {
     String sql =
         "EXPLAIN ANALYZE SELECT region, sum(amount) FROM orders WHERE id < 3000 GROUP BY 1";
 
@@ -238,7 +240,7 @@ class BucketNodeIT {
         .isEqualTo(lines(local, sql.replace("ANALYZE ", "")));
   }
 
-  /** Without times and what is made anew in each warehouse. */
+  /** Returns the output without timings and warehouse-specific IDs. */
   private static String lines(TestingNode node, String sql) {
     return json(node.run(sql))
         .replaceAll("snapshot=\\d+", "")
@@ -247,7 +249,7 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldReadTheSnapshotOfATime() {
+  void shouldReadASnapshotByTimestamp() {
     QueryHandle made = remote.administer("CREATE TABLE states PRIMARY KEY (id) AS SELECT 1 AS id");
     assertThat(made.status().error()).isNull();
     String snapshot =
@@ -260,7 +262,7 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldSayThatAFileIsGone() throws Exception {
+  void shouldReportAMissingFile() throws Exception {
     remote.administer("CREATE TABLE lost PRIMARY KEY (id) AS SELECT 1 AS id");
     List<String> keys =
         remote.warehouse().store().list("", "", 1_000).stream()
@@ -276,7 +278,7 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldRefuseWhatItsCacheCannotHold() throws Exception {
+  void shouldRejectAQueryThatExceedsTheCache() throws Exception {
     Path folder = Files.createDirectories(root.resolve("small"));
     try (TestingNode small =
         TestingNode.withStatements(
@@ -301,8 +303,8 @@ class BucketNodeIT {
   }
 
   @Test
-  void shouldReadRightWhateverComesAndGoes() throws Exception {
-    // Given room for one of two tables
+  void shouldReadCorrectlyDuringEvictions() throws Exception {
+    // Given a cache that fits only one of two tables
     Path folder = Files.createDirectories(root.resolve("narrow"));
     try (TestingNode narrow =
         TestingNode.withStatements(
@@ -323,7 +325,7 @@ class BucketNodeIT {
           assertThat(json(narrow.run(sql))).isEqualTo("[[10000,0," + (9_999 + round) + "]]");
         }
       }
-      // Then each came again and again
+      // Then each table was fetched repeatedly
       assertThat(narrow.metrics().getSampleValue("weir_file_cache_misses_total")).isEqualTo(6);
       assertThat(narrow.metrics().getSampleValue("weir_file_cache_bytes")).isLessThan(150_000);
     }

@@ -23,7 +23,8 @@ class CacheIndexPropertyTest {
   private static final int[] SUMS = {0};
 
   /**
-   * A user comes for columns of files, or (with {@code leaves}) one of those that are there goes.
+   * A user reserves columns of some files or, if {@code leaves} is set, an existing user releases
+   * its reservation.
    */
   record Step(Set<Integer> files, Set<Integer> columns, boolean leaves, boolean fails, int who) {
     List<FilePart> wanted() {
@@ -36,7 +37,7 @@ class CacheIndexPropertyTest {
     }
   }
 
-  /** Column n has 10 n bytes, the base 3. */
+  /** Column n has 10 * n bytes, and the base part has 3. */
   private static FilePart part(String file, int column) {
     return new FilePart(
         Copy.of(file), column, List.of(new Range(0, column == 0 ? 3 : 10L * column)));
@@ -56,7 +57,7 @@ class CacheIndexPropertyTest {
   }
 
   @Property
-  void shouldNeverEvictWhatIsInUseNorKeepMoreThanItsLimit(@ForAll("steps") List<Step> steps) {
+  void shouldNeverEvictPartsInUseOrExceedTheLimit(@ForAll("steps") List<Step> steps) {
     CacheIndex index = new CacheIndex(BYTES_MAX);
     List<List<Entry>> users = new ArrayList<>();
     Set<Entry> disk = new HashSet<>();
@@ -88,12 +89,12 @@ class CacheIndexPropertyTest {
           .as("a column is nothing without its base")
           .allMatch(entry -> hasBase(disk, entry));
       if (step.fails() && !taken.missing().isEmpty()) {
-        // A fetch fails: its user goes, and nothing of it stays behind.
+        // A fetch fails: its user releases the reservation and its parts are removed.
         index.release(taken.wanted());
         taken.missing().forEach(index::giveUp);
         taken.missing().forEach(index::forget);
         taken.missing().forEach(disk::remove);
-        // All of them were of files that nobody else had: a base comes with its columns.
+        // A base part is fetched with its columns, so no other user had parts of these files.
         disk.removeIf(entry -> !hasBase(disk, entry) && forget(index, entry));
       } else {
         taken.missing().forEach(entry -> index.arrived(entry, SUMS));
@@ -124,7 +125,7 @@ class CacheIndexPropertyTest {
     return wanted.stream().mapToLong(FilePart::bytes).sum();
   }
 
-  /** Bytes that are in use and not wanted again. */
+  /** Returns the size of the parts that are in use and not in {@code wanted}. */
   private static long bytes(Set<Entry> used, List<FilePart> wanted) {
     return used.stream()
         .filter(entry -> !wanted.contains(entry.part()))
@@ -133,7 +134,7 @@ class CacheIndexPropertyTest {
   }
 
   @Example
-  void shouldKeepWhatIsReadAgainAndAgainWhenALargeTableIsReadOnce() {
+  void shouldRetainFrequentlyReadPartsDuringALargeScan() {
     CacheIndex index = new CacheIndex(BYTES_MAX);
     List<FilePart> dashboard = List.of(part("hot", 0), part("hot", 3));
     for (int i = 0; i < 3; i++) {
@@ -155,7 +156,7 @@ class CacheIndexPropertyTest {
   }
 
   @Example
-  void shouldFreeTheRoomOfWhatIsGivenUpWhenItsBytesAreGone() {
+  void shouldFreeTheSpaceOfAnAbandonedPartOnlyAfterItIsDeleted() {
     CacheIndex index = new CacheIndex(BYTES_MAX);
     List<FilePart> slow = List.of(new FilePart(Copy.of("slow"), 0, List.of(new Range(0, 60))));
     List<FilePart> other = List.of(new FilePart(Copy.of("other"), 0, List.of(new Range(0, 60))));

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many evictions, in a cache of a tenth of the data whose process is killed again and again. */
+/**
+ * Stress test with constant evictions: the cache holds a tenth of the data, and its process is
+ * killed repeatedly.
+ */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 class CacheUnderFireIT {
@@ -24,7 +27,7 @@ class CacheUnderFireIT {
 
   @Test
   @Timeout(180)
-  void shouldNeverAnswerWrong(@TempDir Path root) throws Exception {
+  void shouldNeverReturnWrongResults(@TempDir Path root) throws Exception {
     List<DataFile> files = new ArrayList<>();
     long bytes = 0;
     try (TestingGatedStore store = new TestingGatedStore(root.resolve("store"))) {

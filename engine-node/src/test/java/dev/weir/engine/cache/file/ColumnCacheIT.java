@@ -20,9 +20,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cache keeps the columns of a file that are read, and no others. */
+/** Tests that the cache stores only the columns that are read. */
 @Timeout(60)
-@EnabledOnOs(OS.LINUX) // elsewhere it keeps whole files
+@EnabledOnOs(OS.LINUX) // other systems cache whole files
 class ColumnCacheIT {
   private static final String SUM = "SELECT sum(c)::VARCHAR || count(c)";
   private static final String TEXTS = "SELECT string_agg(DISTINCT b ORDER BY b)";
@@ -61,11 +61,11 @@ class ColumnCacheIT {
   }
 
   @Test
-  void shouldFetchTheColumnsThatAreRead() throws Exception {
+  void shouldFetchOnlyTheColumnsThatAreRead() throws Exception {
     try (Lease ignored = lease(3)) {
       assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
       assertThat(store.bytes()).isLessThan(file.fileSizeInBytes() * 2 / 3);
-      // Never a wrong answer about what is not there.
+      // Reading an uncached column fails instead of returning wrong data.
       assertThatThrownBy(() -> ask(TEXTS, copy())).hasMessageContaining("Invalid data");
     }
     long before = store.bytes();
@@ -82,14 +82,14 @@ class ColumnCacheIT {
   }
 
   @Test
-  void shouldFetchWhatIsInsideOfAColumn() throws Exception {
+  void shouldFetchAllFieldsOfANestedColumn() throws Exception {
     try (Lease ignored = lease(4)) {
       assertThat(ask(NESTED, copy())).isEqualTo(ask(NESTED, original));
     }
   }
 
   @Test
-  void shouldFetchTheFooterForWhatNeedsNoColumn() throws Exception {
+  void shouldFetchOnlyTheFooterWhenNoColumnIsNeeded() throws Exception {
     try (Lease ignored = lease()) {
       assertThat(ask("SELECT count(*)", copy())).isEqualTo("" + TestingTableFile.ROWS);
     }
@@ -99,7 +99,7 @@ class ColumnCacheIT {
   }
 
   @Test
-  void shouldGiveTheSpaceOfAColumnBack() throws Exception {
+  void shouldFreeTheDiskSpaceOfAnEvictedColumn() throws Exception {
     lease(3).close();
     long room = cache.bytes() + 100_000;
     cache.close();
@@ -119,7 +119,7 @@ class ColumnCacheIT {
   }
 
   @Test
-  void shouldKeepColumnsOverARestart() throws Exception {
+  void shouldRetainColumnsAcrossARestart() throws Exception {
     lease(2, 3).close();
     long bytes = cache.bytes();
     cache.close();

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * A process that has file {@code b} of 20 bytes and stands still while it fetches {@code a} of 50.
+ * A process that caches file {@code b} (20 bytes) and then hangs while fetching file {@code a} (50
+ * bytes).
  */
 final class FetchingProcess {
   private FetchingProcess() {}

@@ -64,7 +64,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldFetchOnceForAllWhoWait() throws Exception {
+  void shouldShareOneFetchAmongConcurrentRequests() throws Exception {
     DataFile file = TestingFiles.file(store, 'a', 50);
     store.gate(true);
     List<Future<Lease>> leases = new ArrayList<>();
@@ -73,7 +73,7 @@ class FileCacheIT {
     }
     store.awaitReads(1);
 
-    // Nobody has it as long as it is not whole.
+    // No lease is granted until the file is complete.
     assertThat(leases).noneMatch(Future::isDone);
     store.letThrough(1);
 
@@ -86,7 +86,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldFetchManyAtOnceButNotTooMany() throws Exception {
+  void shouldLimitConcurrentFetches() throws Exception {
     DataFile[] files = new DataFile[6];
     for (int i = 0; i < files.length; i++) {
       files[i] = TestingFiles.file(store, (char) ('a' + i), 15);
@@ -102,7 +102,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldEvictOldestThatNobodyUsesAndFetchItAgain() throws Exception {
+  void shouldEvictTheOldestIdleFileAndRefetchIt() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 40);
     DataFile b = TestingFiles.file(store, 'b', 40);
     DataFile c = TestingFiles.file(store, 'c', 40);
@@ -122,7 +122,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldRefuseWhatNeverFits() {
+  void shouldRejectARequestLargerThanTheCache() {
     DataFile a = TestingFiles.file(store, 'a', 60);
     DataFile b = TestingFiles.file(store, 'b', 60);
 
@@ -138,7 +138,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldLeaveSomeOfADiskFreeThatOthersFillAndEmpty() throws Exception {
+  void shouldAdaptItsLimitToFreeDiskSpace() throws Exception {
     cache.close();
     DataFile a = TestingFiles.file(store, 'a', 40);
     DataFile b = TestingFiles.file(store, 'b', 40);
@@ -163,7 +163,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldWaitForRoomThatOthersUse() throws Exception {
+  void shouldWaitForSpaceHeldByOtherLeases() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 60);
     DataFile b = TestingFiles.file(store, 'b', 60);
     Lease usesA = cache.lease(reads(a), soon());
@@ -179,7 +179,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldStopFetchThatNobodyWaitsForAnyMore() throws Exception {
+  void shouldStopAFetchWithoutWaiters() throws Exception {
     DataFile file = TestingFiles.file(store, 'a', 60);
     store.gate(true);
     FutureTask<Boolean> stopped =
@@ -194,7 +194,7 @@ class FileCacheIT {
     assertThat(stopped.get()).isTrue();
     store.letThrough(1);
 
-    // Its room comes free, and the file comes when it is asked for again.
+    // Its space is freed, and the next request fetches the file again.
     cache.lease(reads(TestingFiles.named(store, 'a', 60)), openGate()).close();
     assertThat(content(file)).isEqualTo("a".repeat(60));
     assertThat(store.reads()).isEqualTo(2);
@@ -207,7 +207,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAFileAndKeepNothingOfIt() {
+  void shouldReportAnInvalidFileAndNotCacheIt() {
     TestingFiles.file(store, 'a', 50);
     for (long said : new long[] {49, 51, 0}) {
       assertFails(
@@ -222,7 +222,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldEndThoseWhoWaitWhenItCloses() throws Exception {
+  void shouldFailWaitingRequestsOnClose() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 20);
     DataFile b = TestingFiles.file(store, 'b', 20);
     DataFile c = TestingFiles.file(store, 'c', 20);
@@ -240,13 +240,13 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldGoOnWithWhatAKilledProcessHadWhole() throws Exception {
+  void shouldReuseCompleteFilesOfAKilledProcess() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 50);
     DataFile b = TestingFiles.file(store, 'b', 20);
     Path dead = root.resolve("dead");
     Process process = FetchingProcess.start(root.resolve("store"), dead);
     try {
-      // It has said that it waits for the bytes of a.
+      // The process reports that it is waiting for file a.
       assertThat(process.inputReader().readLine()).isEqualTo("reading");
     } finally {
       process.destroyForcibly().waitFor();
@@ -264,12 +264,12 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldFetchAgainWhatIsDamagedOnItsDisk() throws Exception {
+  void shouldRefetchAFileThatIsCorruptOnDisk() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 50);
     Lease lease = cache.lease(reads(a), soon());
     Files.writeString(Path.of(cache.pathOf(a.location())), "a".repeat(49) + "b");
 
-    // Whoever cannot read it says so.
+    // A reader that fails on the file requests re-verification.
     assertThat(lease.doubt()).isTrue();
     lease.close();
     cache.lease(reads(a), soon()).close();
@@ -280,7 +280,7 @@ class FileCacheIT {
   }
 
   @Test
-  void shouldStartEmptyWhenItsIndexIsDamaged() throws Exception {
+  void shouldStartEmptyWhenTheIndexIsCorrupt() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 50);
     cache.lease(reads(a), soon()).close();
     cache.close();

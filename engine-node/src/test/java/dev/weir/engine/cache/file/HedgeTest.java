@@ -34,7 +34,7 @@ class HedgeTest {
   }
 
   @Test
-  void shouldAskAgainWhenAnAnswerIsLate() throws Exception {
+  void shouldHedgeASlowRequest() throws Exception {
     learn(Hedge.KNOWN_AFTER);
     AtomicInteger calls = new AtomicInteger();
     CountDownLatch never = new CountDownLatch(1);
@@ -53,7 +53,7 @@ class HedgeTest {
   }
 
   @Test
-  void shouldWaitForTheFirstWhenTheSecondFails() throws Exception {
+  void shouldUseTheFirstRequestWhenTheHedgeFails() throws Exception {
     learn(Hedge.KNOWN_AFTER);
     AtomicInteger calls = new AtomicInteger();
     CountDownLatch failed = new CountDownLatch(1);
@@ -73,7 +73,7 @@ class HedgeTest {
   }
 
   @Test
-  void shouldNotAskTwiceForEverything() throws Exception {
+  void shouldLimitTheHedgeRate() throws Exception {
     learn(Hedge.KNOWN_AFTER);
     for (int i = 0; i < 4; i++) {
       hedge.ask(
@@ -87,7 +87,7 @@ class HedgeTest {
   }
 
   @Test
-  void shouldPassAFailureOn() {
+  void shouldPropagateAFailure() {
     assertThatThrownBy(
             () ->
                 hedge.ask(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two caches of one store, the second of which may ask the first. */
+/** Tests two caches of one store, where the second can read from the first. */
 @Timeout(60)
 class NeighboursIT {
   private static final Neighbour FIRST = Neighbour.newBuilder().setHost("first").build();
@@ -52,7 +52,7 @@ class NeighboursIT {
   }
 
   @Test
-  void shouldTakeFromTheNeighbourWhatItHas() throws Exception {
+  void shouldReadFromAPeerThatHasTheFile() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 50);
     fetch(first, a);
     store.delete(List.of("a.parquet"));
@@ -64,7 +64,7 @@ class NeighboursIT {
   }
 
   @Test
-  void shouldAskTheStoreForWhatTheNeighbourLacks() throws Exception {
+  void shouldFallBackToTheStoreWhenThePeerLacksTheFile() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 50);
 
     fetch(second, a);
@@ -74,7 +74,7 @@ class NeighboursIT {
   }
 
   @Test
-  void shouldNotTakeWhatIsDamagedThere() throws Exception {
+  void shouldNotUseCorruptDataFromAPeer() throws Exception {
     DataFile a = TestingFiles.file(store, 'a', 50);
     fetch(first, a);
     Files.writeString(Path.of(first.pathOf(a.location())), "a".repeat(49) + "b");
@@ -86,7 +86,7 @@ class NeighboursIT {
   }
 
   @Test
-  void shouldSeldomAskANeighbourThatIsSlowerThanTheStore() throws Exception {
+  void shouldRarelyUseAPeerThatIsSlowerThanTheStore() throws Exception {
     AtomicInteger asked = new AtomicInteger();
     try (FileCache patient =
         TestingFiles.cache(
@@ -107,7 +107,7 @@ class NeighboursIT {
     assertThat(asked).hasValue(1);
   }
 
-  /** The store is a folder. */
+  /** Makes the peer slower than the store, which is a local directory. */
   private static void sleep() {
     try {
       Thread.sleep(1_000);

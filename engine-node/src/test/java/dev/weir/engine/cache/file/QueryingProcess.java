@@ -23,16 +23,19 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that asks random questions about random files through a cache, and the same of the
- * files themselves, until somebody kills it. Says {@code right} or {@code WRONG} for each.
+ * A process that runs random queries on random files, both through a cache and directly, until it
+ * is killed. Prints {@code right} or {@code WRONG} for each comparison.
  */
 final class QueryingProcess {
   private static final int ASKERS = 3;
 
-  /** So few keys that what is right for each is asked once. */
+  /**
+   * Spacing of the queried keys. There are few of them, so each expected result is computed only
+   * once.
+   */
   private static final int KEYS_APART = 10_000;
 
-  /** By the columns that they need. */
+  /** The queries, by the columns they read. */
   private static final Map<Set<Integer>, String> QUESTIONS =
       Map.of(
           Set.of(1), "SELECT sum(a * 3)::VARCHAR",
@@ -112,7 +115,7 @@ final class QueryingProcess {
   }
 
   /**
-   * @param key of the only row that is looked at; null: all are
+   * @param key the key of the only row to read; null for all rows
    */
   private void ask(DataFile file, Set<Integer> columns, String question, @Nullable Integer key)
       throws SQLException {

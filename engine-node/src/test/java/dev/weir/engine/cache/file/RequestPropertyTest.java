@@ -14,7 +14,7 @@ import net.jqwik.api.Provide;
 
 class RequestPropertyTest {
 
-  /** Some bytes of a part of a file, behind bytes that nobody needs. */
+  /** A range of a part, preceded by a gap of unneeded bytes. */
   record Piece(int part, long gap, long length) {}
 
   @Provide
@@ -30,7 +30,7 @@ class RequestPropertyTest {
   }
 
   @Property
-  void shouldAskForEachByteOnceAndForFewOthers(@ForAll("pieces") List<Piece> pieces) {
+  void shouldRequestEachByteOnceWithLittleOverhead(@ForAll("pieces") List<Piece> pieces) {
     List<List<Range>> ranges =
         List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     long offset = 4;

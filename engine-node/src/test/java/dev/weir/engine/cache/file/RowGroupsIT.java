@@ -27,14 +27,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Of a bucket's files, the row groups are fetched that a condition leaves. */
+/** Tests that only the row groups that can match a filter are fetched from a bucket. */
 @Timeout(120)
-@EnabledOnOs(OS.LINUX) // elsewhere whole files are fetched
+@EnabledOnOs(OS.LINUX) // other systems fetch whole files
 class RowGroupsIT {
   private static final int ROWS = 100_000;
   private static final int GROUP_ROWS = 2_048;
 
-  /** Columns of every type that rise with the key, with a constant for the row of a number. */
+  /**
+   * Columns of every type, as expressions that increase with the key, so that a constant can be
+   * computed for any row.
+   */
   private static final List<Column> COLUMNS =
       List.of(
           new Column("i", "(id - 50000)::INTEGER"),
@@ -135,7 +138,7 @@ class RowGroupsIT {
 
   @ParameterizedTest
   @MethodSource("conditions")
-  void shouldAnswerAsOverAllOfTheFile(String condition) {
+  void shouldReturnTheSameResultsAsAFullScan(String condition) {
     String sql = "SELECT count(*), sum(id), min(t), max(h) FROM wide WHERE " + condition;
 
     assertThat(json(remote.run(sql))).isEqualTo(json(local.run(sql)));
@@ -143,7 +146,7 @@ class RowGroupsIT {
   }
 
   @Test
-  void shouldFetchLittleForAKey() {
+  void shouldFetchFewBytesForAKeyLookup() {
     double before = metric("weir_file_cache_fetched_bytes_total");
     String sql = "SELECT * FROM wide WHERE id = ";
     QueryHandle near = remote.run(sql + 30_000);

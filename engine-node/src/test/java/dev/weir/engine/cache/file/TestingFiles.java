@@ -18,7 +18,7 @@ import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.PartitionSpec;
 
-/** Data files for a cache, each full of one letter. */
+/** Test data files for the cache, each filled with one repeated character. */
 final class TestingFiles {
   private TestingFiles() {}
 
@@ -77,12 +77,12 @@ final class TestingFiles {
         new FileCacheMetrics(new CollectorRegistry()));
   }
 
-  /** All of those files. */
+  /** Returns reads of all columns of the files. */
   static List<FileRead> reads(DataFile... files) {
     return Stream.of(files).map(FileRead::all).toList();
   }
 
-  /** Puts a file into the store. */
+  /** Writes a file to the store. */
   static DataFile file(ObjectStore store, char letter, int bytes) {
     byte[] content = new byte[bytes];
     Arrays.fill(content, (byte) letter);
@@ -94,12 +94,12 @@ final class TestingFiles {
     return named(store, letter, bytes);
   }
 
-  /** What a manifest would say of it, whether it is there or not. */
+  /** Returns the manifest entry for such a file, whether or not it exists. */
   static DataFile named(ObjectStore store, char letter, long bytes) {
     return at(store.locationOf(letter + ".parquet"), bytes);
   }
 
-  /** The same of any file. */
+  /** Returns a manifest entry for any location. */
   static DataFile at(String location, long bytes) {
     return DataFiles.builder(PartitionSpec.unpartitioned())
         .withPath(location)
@@ -109,7 +109,7 @@ final class TestingFiles {
         .build();
   }
 
-  /** Names of the copies in the cache's folder. */
+  /** Returns the names of the copies in the cache directory. */
   static List<String> inFolder(Path root) {
     try (Stream<Path> files = Files.list(config(root, 1, 1).cacheFolder())) {
       return files

@@ -16,10 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A store that is not on this machine, as far as anybody can tell. Its reads can be stopped before
- * their answer.
- */
+/** A store that appears to be remote, and whose reads can be blocked before they return. */
 final class TestingGatedStore implements ObjectStore {
   private final ObjectStore inner;
   private final AtomicInteger reads = new AtomicInteger();
@@ -34,12 +31,12 @@ final class TestingGatedStore implements ObjectStore {
     inner = FolderObjectStore.open(Files.createDirectories(folder));
   }
 
-  /** From now on reads stop until they are let through. */
+  /** Closes or opens the gate. While it is closed, reads block until they are let through. */
   void gate(boolean shut) {
     gated = shut;
   }
 
-  /** Returns when so many more reads stand before the gate. */
+  /** Waits until this many more reads are blocked at the gate. */
   void awaitReads(int count) throws InterruptedException {
     reached.acquire(count);
   }
@@ -48,17 +45,17 @@ final class TestingGatedStore implements ObjectStore {
     passes.release(count);
   }
 
-  /** How often something was read. */
+  /** Returns the number of reads. */
   int reads() {
     return reads.get();
   }
 
-  /** How many reads there were at once, at most. */
+  /** Returns the maximum number of concurrent reads. */
   int readsMost() {
     return readingMost.get();
   }
 
-  /** How much was read. */
+  /** Returns the number of bytes read. */
   long bytes() {
     return bytes.get();
   }

@@ -15,13 +15,13 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types;
 
 /**
- * Parquet files of some megabytes with columns 1 to 4: a number, a text with a dictionary and a
- * Bloom filter, a wide number, and a struct.
+ * Writes Parquet files of a few megabytes with columns 1 to 4: a number, a dictionary-encoded
+ * string with a Bloom filter, a wide number, and a struct.
  */
 final class TestingTableFile {
   static final int ROWS = 400_000;
 
-  /** Its first column. */
+  /** The schema of the first column. */
   static final Schema SCHEMA = new Schema(Types.NestedField.optional(1, "a", Types.LongType.get()));
 
   private TestingTableFile() {}
@@ -40,7 +40,7 @@ final class TestingTableFile {
     return TestingFiles.at(store.locationOf(file.getFileName().toString()), size);
   }
 
-  /** What a query over a file answers, with the SQL engine as it comes. */
+  /** Returns the result of a query on a file, using a plain DuckDB instance. */
   static String ask(String select, String path) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = connection.createStatement();
@@ -50,7 +50,7 @@ final class TestingTableFile {
     }
   }
 
-  /** Bytes that a file takes of its disk. */
+  /** Returns the disk space that a file occupies. */
   static long onDisk(String path) throws IOException {
     Process process = new ProcessBuilder("stat", "-c", "%b %B", path).start();
     String[] blocks = new String(process.getInputStream().readAllBytes()).strip().split(" ");

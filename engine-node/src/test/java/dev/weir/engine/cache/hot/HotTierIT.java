@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tables become hot while they are read, and nobody sees it in an answer. */
+/** Tests that frequently read tables enter the hot tier without changing any query result. */
 @Timeout(120)
 class HotTierIT {
   private static final String SUM = "SELECT sum(id), max(name) FROM t WHERE id % 3 = 0";
@@ -63,7 +63,7 @@ class HotTierIT {
     make("t");
   }
 
-  /** The tables in their store, which differs between classes. */
+  /** Creates the warehouse. Subclasses use another store. */
   TestingWarehouse warehouse(Path root) throws IOException {
     return new TestingWarehouse(root);
   }
@@ -94,7 +94,7 @@ class HotTierIT {
     return lines;
   }
 
-  /** Whether all tables of a statement would be read hot now. */
+  /** Returns whether all tables of a statement would now be read from the hot tier. */
   private boolean isHot(String sql) throws IOException {
     List<String> tables =
         explained("EXPLAIN " + sql).stream().filter(line -> line.contains("snapshot=")).toList();
@@ -102,7 +102,9 @@ class HotTierIT {
     return tables.stream().allMatch(line -> line.endsWith(", hot"));
   }
 
-  /** Asks until all of it is hot; its answer is the same all the time. */
+  /**
+   * Repeats a query until it is served from the hot tier, checking that its result never changes.
+   */
   private String heat(String sql) throws IOException {
     String answer = answer(sql);
     for (int read = 0; !isHot(sql); read++) {
@@ -124,7 +126,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldAnswerTheSameHot() throws Exception {
+  void shouldReturnTheSameResultsFromTheHotTier() throws Exception {
     assertThat(isHot(SUM)).isFalse();
 
     assertThat(heat(SUM)).isEqualTo("[[4165833,\"n999\"]]");
@@ -139,7 +141,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldReadWhatIsNotHotFromItsFiles() throws Exception {
+  void shouldReadDataFilesForColumnsNotInTheHotTier() throws Exception {
     heat(SUM);
 
     for (String sql :
@@ -158,7 +160,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldNameAllColumnsWhenOneIsUnknown() throws Exception {
+  void shouldListAllColumnsWhenOneIsUnknown() throws Exception {
     heat(SUM);
 
     assertThatThrownBy(() -> answer("SELECT prize FROM t"))
@@ -171,7 +173,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldShowHotTablesByTheirViewsAlone() throws Exception {
+  void shouldExposeHotTablesOnlyThroughTheirViews() throws Exception {
     heat(SUM);
 
     for (String name : List.of("weir_hot_1.main.t", "weir_hot_1.t", "weir.weir_hot_1.t")) {
@@ -183,7 +185,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldTakeColumnsInThatAreAskedForLater() throws Exception {
+  void shouldAddColumnsThatAreQueriedLater() throws Exception {
     heat(SUM);
 
     assertThat(heat("SELECT sum(price) FROM t WHERE name < 'n1000'")).isEqualTo("[[27.75]]");
@@ -193,7 +195,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldAddWhatWasAppended() throws Exception {
+  void shouldLoadAppendedRowsIncrementally() throws Exception {
     heat(SUM);
 
     node.warehouse().insert("t", "VALUES (6000, 'x', 1.0), (NULL, 'zz', NULL)");
@@ -205,7 +207,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldBeginAnewWhenFilesWereTakenAway() throws Exception {
+  void shouldRebuildWhenDataFilesWereRemoved() throws Exception {
     heat(SUM);
     Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
     var first = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
@@ -218,7 +220,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldFollowChangesOfTheSchema() throws Exception {
+  void shouldFollowSchemaChanges() throws Exception {
     heat(SUM);
     assertThat(answer("SELECT min(price), min(id) FROM t")).isEqualTo("[[0.0,0]]");
     Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
@@ -232,7 +234,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldReadEachStateOfATableAsItWas() throws Exception {
+  void shouldReadEachSnapshotCorrectly() throws Exception {
     heat(SUM);
     Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
     long then = table.currentSnapshot().snapshotId();
@@ -247,7 +249,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldReadTheFilesWhenWhatIsHotIsSpoilt() throws Exception {
+  void shouldFallBackToDataFilesWhenAHotFileIsCorrupt() throws Exception {
     node.warehouse().table("many", optional(1, "id", Types.LongType.get()));
     node.warehouse().insert("many", "SELECT hash(range) % 1000000007 FROM range(500000)");
     String first = "SELECT count(id) FROM (SELECT id FROM many LIMIT 10)";
@@ -257,7 +259,7 @@ class HotTierIT {
     assertThat(isHot(all)).isTrue();
     Path file = files().getFirst();
 
-    // Most of which the engine has not read yet.
+    // DuckDB has not read most of the file yet.
     int kept = 1 << 20;
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.wrap(new byte[(int) Files.size(file) - kept]), kept);
@@ -284,7 +286,7 @@ class HotTierIT {
   }
 
   @Test
-  void shouldAnswerManyAtOnceWhileTablesComeAndGo() throws Exception {
+  void shouldServeConcurrentQueriesDuringEvictions() throws Exception {
     stop();
     open(300_000);
     for (int i = 0; i < 4; i++) {
@@ -315,15 +317,15 @@ class HotTierIT {
       }
     }
     assertThat(hotBytes()).isLessThanOrEqualTo(300_000);
-    // More than there is room for: some had to go.
+    // The tables do not all fit, so some were evicted.
     assertThat(node.metrics().getSampleValue("weir_hot_fills_total"))
         .isGreaterThan(node.metrics().getSampleValue("weir_hot_tables"));
   }
 
-  /** Without a byte for it, and on a disk that is to be left free, which leaves 50 kB. */
+  /** Covers a limit of zero, and a disk that must be left free, which allows only 50 kB. */
   @ParameterizedTest
   @CsvSource({"0, 0", "1000000, 1"})
-  void shouldKeepNothingHotWithoutRoom(long bytesMax, double diskFreeShare) throws Exception {
+  void shouldLoadNothingWithoutSpace(long bytesMax, double diskFreeShare) throws Exception {
     stop();
     open(bytesMax, diskFreeShare);
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
-/** The same over a bucket. */
+/** Runs the hot tier tests against an S3 bucket. */
 @Tag("long")
 class HotTierS3IT extends HotTierIT {
   private static TestingBucket bucket;

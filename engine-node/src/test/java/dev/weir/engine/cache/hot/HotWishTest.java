@@ -31,7 +31,7 @@ class HotWishTest {
   }
 
   @Test
-  void shouldBeDueWhenReadingHasCostAsMuchAsWriting() {
+  void shouldBeDueWhenMissesHaveCostAsMuchAsLoading() {
     double paid = ROWS * COSTS.get(NUMBER).saved() + HotCosts.TABLE_SAVED;
     double price = ROWS * COSTS.get(NUMBER).fill() + HotCosts.TABLE_FILL;
 
@@ -39,18 +39,18 @@ class HotWishTest {
   }
 
   @Test
-  void shouldWaitLongerForLongTexts() {
+  void shouldBeDueLaterForLongStrings() {
     assertThat(readsUntilDue(Set.of(TEXT)))
         .isGreaterThan(new HotWishTest().readsUntilDue(Set.of(NUMBER)));
   }
 
   @Test
-  void shouldHurryWhereRowsAreDeletedInFiles() {
+  void shouldBeDueSoonerForFilesWithDeletes() {
     assertThat(readsUntilDue(Set.of(NUMBER), ROWS)).isLessThan(3);
   }
 
   @Test
-  void shouldTakeAColumnAlongThatIsNearlyDue() {
+  void shouldIncludeAColumnThatIsNearlyDue() {
     for (int read = 0; read < 5; read++) {
       wish.missed(Set.of(NUMBER), ROWS, 0, COSTS, 0);
     }
@@ -61,7 +61,7 @@ class HotWishTest {
   }
 
   @Test
-  void shouldForgetWhatWasPaidLongAgo() {
+  void shouldDecayOldMissCosts() {
     wish.missed(Set.of(NUMBER), 20 * ROWS, 0, COSTS, 0);
     assertThat(wish.isDue(Set.of(NUMBER), ROWS, COSTS, 0)).isTrue();
 
@@ -71,7 +71,7 @@ class HotWishTest {
   }
 
   @Test
-  void shouldCountWhatComesOnTop() {
+  void shouldIncludeTheExtraWriteCost() {
     int reads = readsUntilDue(Set.of(NUMBER));
     assertThat(reads).isPositive();
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same table in the ways that people and programs write it. */
+/** Tests format detection on the same table written in many dialects and locales. */
 class RowFileTest {
   private static final String RIVERS =
       "id,river,length,measured\n1,Loire,1006.5,2024-05-31\n2,Pô,652.25,2024-12-01\n";
@@ -80,28 +80,28 @@ class RowFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-1"})
-  void shouldFindTheCharacterSet(String charset) throws IOException {
+  void shouldDetectTheCharacterSet(String charset) throws IOException {
     assertThat(read(RIVERS.getBytes(Charset.forName(charset)))).isEqualTo(RIVER_ROWS);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"latin-1", "Latin1", "iso-8859-1", "cp1252", "ANSI", "windows-1252"})
-  void shouldTakeEveryNameOfWestern(String name) throws IOException {
+  void shouldAcceptEveryAliasOfWindows1252(String name) throws IOException {
     byte[] text = RIVERS.getBytes(StandardCharsets.ISO_8859_1);
     assertThat(read(text, "encoding=" + name)).isEqualTo(RIVER_ROWS);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"utf-16", "utf-16le", "utf-32"})
-  void shouldRefuseACharacterSetThatIsNotThatOfTheFile(String name) {
+  void shouldRejectAWrongCharacterSet(String name) {
     byte[] text = "id,city\n1,Paris\n".getBytes(StandardCharsets.UTF_8);
     assertThatExceptionOfType(WeirException.class)
         .isThrownBy(() -> read(text, "encoding=" + name))
-        .withMessageStartingWith("the file is not written in UTF-");
+        .withMessageStartingWith("the file is not encoded in UTF-");
   }
 
   @Test
-  void shouldReadJapaneseSheets() throws IOException {
+  void shouldReadJapaneseText() throws IOException {
     String text = "番号,商品名,価格\n1,りんごジュース,120\n2,緑茶とお菓子の詰め合わせ,350\n";
     assertThat(read(text.getBytes(Charset.forName("windows-31j"))))
         .containsExactly(
@@ -109,24 +109,24 @@ class RowFileTest {
   }
 
   @Test
-  void shouldFindLettersThatComeLate() throws IOException {
+  void shouldDetectNonAsciiCharactersLateInTheFile() throws IOException {
     String text = "id,name\n" + "1,plain\n".repeat(200_000) + "2,Besançon\n";
     List<String> rows = read(text.getBytes(StandardCharsets.ISO_8859_1));
     assertThat(rows).hasSize(200_002).last().isEqualTo("2|Besançon");
   }
 
   @Test
-  void shouldKnowHeadingsThatLookLikeData() throws IOException {
+  void shouldDetectHeadersThatLookLikeData() throws IOException {
     String text = "region,2021,2022\nNorth,14,15\nSouth,3,9\n";
     assertThat(read(text)).first().isEqualTo("region VARCHAR, 2021 BIGINT, 2022 BIGINT");
     assertThat(read("14,15\n3,9\n")).hasSize(3).first().isEqualTo("column0 BIGINT, column1 BIGINT");
-    // The columns of the table decide.
+    // The table's column names identify the header.
     RowFile file = open("7,8\n1,2\n".getBytes(StandardCharsets.UTF_8), Set.of("8", "7"), false);
     assertThat(file.isNamed()).isTrue();
   }
 
   @Test
-  void shouldTellMissingFromEmpty() throws IOException {
+  void shouldDistinguishMissingFromEmptyValues() throws IOException {
     assertThat(read("a,b,c\nx,\"\",\ny,n/a,\"n/a\"\n"))
         .containsExactly("a VARCHAR, b VARCHAR, c VARCHAR", "x||null", "y|n/a|n/a");
     assertThat(read("a,b\nx,\"\"\ny,n/a\n", "null=n/a")).contains("x|", "y|null");
@@ -143,13 +143,13 @@ class RowFileTest {
     "12:30, VARCHAR",
     "true, VARCHAR"
   })
-  void shouldFindTheTypeOfAllValues(String late, String type) throws IOException {
+  void shouldInferTheTypeFromAllValues(String late, String type) throws IOException {
     String text = "id,value\n" + "1,5\n".repeat(3_000) + "2," + late + "\n";
     assertThat(read(text)).first().isEqualTo("id BIGINT, value " + type);
   }
 
   @Test
-  void shouldReadDatesAndTimesByWhatTheFileTells() throws IOException {
+  void shouldResolveDatesAndTimesFromOtherValues() throws IOException {
     assertThat(read("a,b\n01/02/2024,13/02/2024\n"))
         .containsExactly("a DATE, b DATE", "2024-02-01|2024-02-13");
     assertThat(read("a,b\n1/2/2024 3:04 PM,2/28/2024\n"))
@@ -168,7 +168,7 @@ class RowFileTest {
         "a;b~1;1.234 | line 2, column b: '1.234' | --decimal point",
         "n,t~1,2025-01-02T08:00+01~2,2025-01-02T08:00 | line 3, column t: '2025 | --time-zone UTC"
       })
-  void shouldNotGuessWhatTheFileLeavesOpen(String text, String place, String option) {
+  void shouldNotGuessAmbiguousFormats(String text, String place, String option) {
     String lines = text.contains("~") ? text.replace('~', '\n') : text.replace(';', '\n');
     assertThatExceptionOfType(WeirException.class)
         .isThrownBy(() -> read(lines))
@@ -190,7 +190,7 @@ class RowFileTest {
     "BOOLEAN, yes, true",
     "DOUBLE, x, false"
   })
-  void shouldPutIntoColumnsOnlyWhatTheyHold(String type, String value, boolean fits)
+  void shouldAcceptOnlyValuesThatFitTheColumnType(String type, String value, boolean fits)
       throws IOException {
     RowFile file =
         open(("a;b\nx;" + value + "\n").getBytes(StandardCharsets.UTF_8), Set.of(), true);
@@ -201,19 +201,20 @@ class RowFileTest {
             formats,
             folder.resolve("copy"),
             (line, column, reason, row) -> rejected.add(line + " " + column + " " + reason));
-    assertThat(rejected).isEqualTo(fits ? List.of() : List.of("2 b '" + value + "' is no " + type));
+    assertThat(rejected)
+        .isEqualTo(fits ? List.of() : List.of("2 b '" + value + "' is not a valid " + type));
   }
 
   @Test
-  void shouldSayWhatIsWrongWithTheFile() {
+  void shouldReportMalformedFiles() {
     for (Map.Entry<String, String> bad :
         Map.of(
                 "", "empty",
                 "a,b\n1,2\n3\n", "line 3: there is 1 value for 2 columns",
                 "a,b\n1,\"2\n3,4\n", "line 2: a quote is opened and never closed",
-                "a,b\n1,\"2\"x\n", "line 2: there is text behind a closing quote",
-                "GIF89a\u0000\u0001\u0000", "no text",
-                "a,b\n1,caf\u00e9 cr\u00e8me\n", "not written in UTF-16")
+                "a,b\n1,\"2\"x\n", "line 2: unexpected text after a closing quote",
+                "GIF89a\u0000\u0001\u0000", "not a text file",
+                "a,b\n1,caf\u00e9 cr\u00e8me\n", "not encoded in UTF-16")
             .entrySet()) {
       String option = bad.getValue().contains("UTF-16") ? "encoding=utf-16" : "skip=0";
       assertThatExceptionOfType(WeirException.class)
@@ -224,7 +225,7 @@ class RowFileTest {
   }
 
   @Test
-  void shouldTellFaultsInAPreview() throws IOException {
+  void shouldReportFaultsInAPreview() throws IOException {
     Path path = Files.writeString(folder.resolve("p.csv"), "a,b\n1,2\n3\n5,6\n");
     RowFile file =
         RowFile.open(
@@ -294,7 +295,7 @@ class RowFileTest {
   }
 
   @Test
-  void shouldPreviewTheCompleteObjectsOfACutArray() throws IOException {
+  void shouldPreviewTheCompleteObjectsOfATruncatedArray() throws IOException {
     Path sent =
         Files.writeString(folder.resolve("sent"), "[{\"a\":1},{\"a\":2},{\"a\":{\"b\":3},\"c");
     FirstPart.copy(sent, folder.resolve("part"), '}');
@@ -381,7 +382,7 @@ class RowFileTest {
     return read(open(text, Set.of(), false, options));
   }
 
-  /** Names and types, then the rows as they are copied; a missing value is null. */
+  /** Returns the column names and types, followed by the copied rows. A missing value is null. */
   private List<String> read(RowFile file) throws IOException {
     List<@Nullable String> types = Collections.nCopies(file.names().size(), null);
     List<ColumnFormat> formats = file.formats(types, false);

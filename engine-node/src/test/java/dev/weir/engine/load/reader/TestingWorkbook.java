@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A small workbook as spreadsheets save it, its sheets written by hand. */
+/** Builds a small .xlsx workbook from literal sheet XML. */
 final class TestingWorkbook {
   private static final String MAIN =
       " xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\"";
@@ -21,8 +21,8 @@ final class TestingWorkbook {
   /**
    * Writes a workbook.
    *
-   * @param sheets rows of each sheet, by its name; styles: 1 is a date, 2 a date with a time, 3 a
-   *     duration, 4 an East Asian date
+   * @param sheets the row XML of each sheet, by sheet name; style 1 is a date, 2 a date and time, 3
+   *     a duration, 4 an East Asian date
    */
   static Path write(Path file, Map<String, String> sheets) throws IOException {
     StringBuilder types = new StringBuilder();

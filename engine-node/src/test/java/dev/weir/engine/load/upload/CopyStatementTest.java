@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CopyStatementTest {
 
   @Test
-  void shouldMakeOptionsOfParameters() {
+  void shouldConvertParametersToOptions() {
     // When
     String sql =
         CopyStatement.of(
@@ -36,7 +36,7 @@ class CopyStatementTest {
   }
 
   @Test
-  void shouldQuoteWhateverComes() {
+  void shouldQuoteAllInput() {
     // When
     String sql =
         CopyStatement.of("a.b\"; DROP TABLE x; --", "c'sv", Map.of("delimiter", List.of("');--")))
@@ -51,7 +51,7 @@ class CopyStatementTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"orders", ".orders", "sales.", ""})
-  void shouldRefuseWhatIsNoTable(String table) {
+  void shouldRejectAnInvalidTableName(String table) {
     // When / Then
     assertThatThrownBy(() -> CopyStatement.of(table, null, Map.of()))
         .isInstanceOfSatisfying(
@@ -60,7 +60,7 @@ class CopyStatementTest {
   }
 
   @Test
-  void shouldRefuseAnOptionThatIsNoWord() {
+  void shouldRejectAnInvalidOptionName() {
     // When / Then
     assertThatThrownBy(() -> CopyStatement.of("a.b", null, Map.of("x) TO 'y'", List.of(""))))
         .isInstanceOf(WeirException.class);

@@ -23,7 +23,7 @@ class UploadFolderTest {
   @TempDir Path folder;
 
   @Test
-  void shouldKeepAFileForItsSenderAlone() throws Exception {
+  void shouldGiveAFileOnlyToItsUploader() throws Exception {
     // Given
     UploadFolder uploads = UploadFolder.open(folder, 1_000, 0);
 
@@ -42,12 +42,12 @@ class UploadFolderTest {
   }
 
   @Test
-  void shouldRefuseWhatIsTooLargeAndLeaveNothing() throws Exception {
+  void shouldRejectAndDeleteAnOversizedFile() throws Exception {
     // Given
     UploadFolder uploads = UploadFolder.open(folder, 1_000, 0);
     byte[] large = new byte[1_001];
 
-    // When / Then: announced or not
+    // When / Then: with and without a declared size
     for (long announced : new long[] {1_001, -1}) {
       assertThatThrownBy(
               () -> uploads.receive(ADA, "a", announced, new ByteArrayInputStream(large)))
@@ -59,8 +59,8 @@ class UploadFolderTest {
   }
 
   @Test
-  void shouldRefuseWhenTheDiskIsFull() throws Exception {
-    // Given a reserve that no disk has
+  void shouldRejectUploadsWhenTheDiskIsFull() throws Exception {
+    // Given a reserve larger than any disk
     UploadFolder uploads = UploadFolder.open(folder, 1_000, Long.MAX_VALUE);
 
     // When / Then
@@ -71,8 +71,8 @@ class UploadFolderTest {
   }
 
   @Test
-  void shouldLeaveNothingOfABodyThatBreaksOff() throws Exception {
-    // Given a client that goes away
+  void shouldDeleteAnInterruptedUpload() throws Exception {
+    // Given a client that disconnects
     UploadFolder uploads = UploadFolder.open(folder, 1_000, 0);
     InputStream broken =
         new InputStream() {
@@ -99,7 +99,7 @@ class UploadFolderTest {
   }
 
   @Test
-  void shouldWipeWhatAKilledProcessLeft() throws Exception {
+  void shouldDeleteLeftoversOfAKilledProcess() throws Exception {
     // Given
     Files.writeString(folder.resolve("x.upload"), "left");
 

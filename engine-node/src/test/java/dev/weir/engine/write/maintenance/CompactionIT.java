@@ -59,7 +59,7 @@ class CompactionIT {
   }
 
   @Test
-  void shouldMakeOneSortedFileOfManyAndChangeNoAnswer() {
+  void shouldMergeFilesIntoOneSortedFileWithoutChangingResults() {
     ask("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
     insert(20, 100);
     ask("ALTER TABLE t ADD COLUMN late BIGINT");
@@ -73,14 +73,14 @@ class CompactionIT {
     assertThat(files()).isEqualTo(1);
     assertThat(ask(ANSWER)).isEqualTo(before);
     assertThat(ask("SELECT n, s, late FROM t WHERE id = 51")).isEqualTo("[[2,\"row 2\",null]]");
-    // There is nothing left to do, and rows can be changed as before.
+    // A second run has nothing to do, and rows can still be changed.
     assertThat(ask("OPTIMIZE TABLE t")).isEqualTo("[[0,0,0,0]]");
     ask("DELETE FROM t WHERE n = 5");
     assertThat(ask("SELECT count(*) FROM t")).isEqualTo("[[1970]]");
   }
 
   @Test
-  void shouldKeepToTheSizeThatFilesAreToHave() {
+  void shouldRespectTheTargetFileSize() {
     ask(
         "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)"
             + " WITH (target_file_size = '200KB', row_group_rows = 2048)");
@@ -113,7 +113,7 @@ class CompactionIT {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldTakeOutRowsThatOtherEnginesHaveDeleted(int version) throws Exception {
+  void shouldApplyDeletesWrittenByOtherEngines(int version) throws Exception {
     ask(
         "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR) WITH (format_version = "
             + version
@@ -138,7 +138,7 @@ class CompactionIT {
   }
 
   @Test
-  void shouldLoseNoChangeThatIsMadeMeanwhile() throws Exception {
+  void shouldNotLoseConcurrentChanges() throws Exception {
     ask("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
     insert(20, 50);
     FutureTask<Void> changes =
