@@ -38,7 +38,7 @@ class ResultStoreTest {
 
   @AfterEach
   void close() throws Exception {
-    // Fails when a buffer has not been given back.
+    // Fails if a buffer has leaked.
     duck.close();
   }
 
@@ -67,7 +67,7 @@ class ResultStoreTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, ALL_IN_HEAP})
-  void shouldWriteAnArrowStreamThatReadersUnderstand(long heapBytes) throws Exception {
+  void shouldWriteReadableArrowStream(long heapBytes) throws Exception {
     // Given
     try (ResultStore store = store(heapBytes, ALL_IN_HEAP);
         SpooledResult result = spool(store, ROWS)) {
@@ -90,7 +90,7 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldRefuseMoreBytesThanTheLimitAndLeaveNothing() throws Exception {
+  void shouldRejectOversizedResultAndLeaveNoFile() throws Exception {
     // Given
     ResultStoreConfig small =
         new ResultStoreConfig(folder, 100_000, 100, 1_000, 1_000, 1_000_000, 0, 10, 60_000);
@@ -105,7 +105,7 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldRefuseMoreColumnsThanTheLimit() throws Exception {
+  void shouldRejectTooManyColumns() throws Exception {
     // Given
     try (ResultStore store = store(ALL_IN_HEAP, ALL_IN_HEAP)) {
       // When / Then
@@ -117,8 +117,8 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldRefuseWhenTheDiskHasTooLittleSpace() throws Exception {
-    // Given a reserve that no disk has
+  void shouldFailWhenDiskSpaceIsLow() throws Exception {
+    // Given a disk reserve that no disk can satisfy
     ResultStoreConfig reserved =
         new ResultStoreConfig(
             folder, ALL_IN_HEAP, 100, 0, 0, ALL_IN_HEAP, Long.MAX_VALUE, 10, 60_000);
@@ -133,7 +133,7 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldExpireWhatNobodyReadsForItsLifetime() throws Exception {
+  void shouldExpireUnreadResults() throws Exception {
     // Given two results, one of them read later
     try (ResultStore store = store(0, 0);
         SpooledResult idle = spool(store, ROWS);
@@ -158,8 +158,8 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldMoveOutOfMemoryWhatIsTooMuchForIt() throws Exception {
-    // Given room in memory for one result only
+  void shouldMoveResultsToDiskWhenHeapLimitIsExceeded() throws Exception {
+    // Given a heap limit that fits only one result
     try (ResultStore store = store(ALL_IN_HEAP, 2_000_000);
         SpooledResult first = spool(store, ROWS)) {
       assertThat(files()).isZero();
@@ -177,8 +177,8 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldExpireTheLeastRecentlyUsedWhenTheFolderIsFull() throws Exception {
-    // Given room on disk for two results
+  void shouldExpireLeastRecentlyUsedWhenDiskLimitIsExceeded() throws Exception {
+    // Given a disk limit that fits two results
     ResultStoreConfig small =
         new ResultStoreConfig(folder, ALL_IN_HEAP, 100, 0, 0, 2_500_000, 0, 10, 60_000);
     try (ResultStore store = ResultStore.open(small, duck.allocator(), now::get);
@@ -202,7 +202,7 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldLiveUntilItsLastOwnerCloses() throws Exception {
+  void shouldRetainResultUntilLastReferenceIsClosed() throws Exception {
     // Given a result with two owners
     try (ResultStore store = store(0, 0)) {
       SpooledResult result = spool(store, ROWS);
@@ -219,8 +219,8 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldWipeTheFolderAtStart() throws Exception {
-    // Given what a killed process left behind
+  void shouldEmptyDirectoryAtStartup() throws Exception {
+    // Given a file left behind by a killed process
     Files.writeString(folder.resolve("17.arrows"), "left");
 
     // When
@@ -231,7 +231,7 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldServeSmallResultsFromTheSameJson() throws Exception {
+  void shouldCacheJsonOfSmallResults() throws Exception {
     // Given
     try (ResultStore store = store(ALL_IN_HEAP, ALL_IN_HEAP);
         SpooledResult result = spool(store, "SELECT i FROM range(3) r(i)")) {
@@ -247,7 +247,7 @@ class ResultStoreTest {
   }
 
   @Test
-  void shouldKeepAnEmptyResult() throws Exception {
+  void shouldStoreEmptyResult() throws Exception {
     // Given
     try (ResultStore store = store(0, 0);
         SpooledResult result = spool(store, "SELECT 1 AS a WHERE false")) {

@@ -60,8 +60,8 @@ class SqlTypesTest {
         "MAP(INTEGER, STRUCT(a UUID))",
         "UNION(num INTEGER, str VARCHAR)",
       })
-  void shouldPromiseTheSchemaThatIsStreamed(String type) throws Exception {
-    // Given a result of that type, as it is streamed
+  void shouldDescribeTheStreamedSchema(String type) throws Exception {
+    // Given the streamed schema of a result of this type
     List<Schema> streamed = new ArrayList<>();
     try (TestingDuck duck = new TestingDuck()) {
       duck.drain(
@@ -78,17 +78,17 @@ class SqlTypesTest {
     }
     List<ResultColumn> columns = SqlTypes.columnsOf(streamed.getFirst());
 
-    // When it is described by the name of its type alone
+    // When a schema is built from the type name alone
     Schema described = SqlTypes.schemaOf(columns);
 
     // Then
     assertThat(described.toJson()).isEqualTo(streamed.getFirst().toJson());
-    // The engine does not list the values of an ENUM that is not in a list.
+    // DuckDB omits an ENUM's values from the type name unless the ENUM is a list element.
     assertThat(columns.getFirst().type()).isEqualTo(type.equals(ENUM) ? "ENUM" : type);
   }
 
   @Test
-  void shouldTakeAnUnknownTypeForText() {
+  void shouldMapUnknownTypeToString() {
     // When
     var field = SqlTypes.fieldOf("v", "QUATERNION(8");
 

@@ -13,7 +13,7 @@ import org.apache.arrow.vector.ipc.ArrowReader;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBResultSet;
 
-/** The SQL engine without anything around it: statements in, batches out. */
+/** A bare DuckDB that runs statements and produces Arrow batches. */
 public final class TestingDuck implements AutoCloseable {
   private static final int BATCH_ROWS = 8_192;
 
@@ -35,7 +35,7 @@ public final class TestingDuck implements AutoCloseable {
     }
   }
 
-  /** Runs {@code sql} and sends its result into {@code sink}. */
+  /** Runs {@code sql} and writes its result to {@code sink}. */
   public void drain(String sql, BatchSink sink) throws SQLException, IOException {
     try (Statement statement = connection.createStatement();
         DuckDBResultSet rows = (DuckDBResultSet) statement.executeQuery(sql);

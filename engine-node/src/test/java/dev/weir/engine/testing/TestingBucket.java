@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An S3 server with a bucket for everybody who asks. */
+/** An S3 server that creates a new bucket for each store. */
 public final class TestingBucket implements AutoCloseable {
   private final TestingS3Server server;
   private final AtomicInteger buckets = new AtomicInteger();
@@ -20,14 +20,14 @@ public final class TestingBucket implements AutoCloseable {
     return new TestingBucket(TestingS3Server.start());
   }
 
-  /** A store in a new bucket; the caller closes it. */
+  /** Creates a store in a new bucket. The caller must close it. */
   public ObjectStore store() {
     return S3ObjectStore.open(
         server.createBucket("tables-" + buckets.incrementAndGet(), "house"),
         TestingS3Server.ENVIRONMENT);
   }
 
-  /** An engine over a new bucket; its own files are under {@code root}. */
+  /** Creates an engine over a new bucket, with its local files under {@code root}. */
   public TestingEngine engine(Path root) throws IOException {
     return new TestingEngine(root, new TestingWarehouse(root, store()));
   }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/** Knows one statement, {@code WAIT}, which waits until it is cancelled or released. */
+/**
+ * A command runner that supports a single statement, {@code WAIT}, which blocks until it is
+ * cancelled or released.
+ */
 public final class TestingCommands implements CommandRunner {
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch released = new CountDownLatch(1);
@@ -21,7 +24,7 @@ public final class TestingCommands implements CommandRunner {
     }
   }
 
-  /** Returns when a WAIT runs. */
+  /** Blocks until a WAIT is running. */
   public void awaitStart() throws InterruptedException {
     started.await();
   }

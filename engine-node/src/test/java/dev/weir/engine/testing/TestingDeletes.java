@@ -27,7 +27,7 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
-/** Deletes rows as engines do that leave the data files as they are. Not thread-safe. */
+/** Deletes rows as merge-on-read engines do, without rewriting data files. Not thread-safe. */
 public final class TestingDeletes {
   private final TestingWarehouse warehouse;
   private final Path scratch;
@@ -43,22 +43,22 @@ public final class TestingDeletes {
     return warehouse.meta().catalog().loadTable(TestingWarehouse.id(name));
   }
 
-  /** Has deletion vectors from now on, and no position deletes. */
+  /** Upgrades the table's format so that it uses deletion vectors instead of position deletes. */
   public void upgrade(String name) {
     table(name).updateProperties().set(TableProperties.FORMAT_VERSION, "3").commit();
   }
 
-  /** The current snapshot. */
+  /** Returns the ID of the current snapshot. */
   public long snapshot(String name) {
     return table(name).currentSnapshot().snapshotId();
   }
 
-  /** With a file of positions. */
+  /** Deletes rows with a position delete file. */
   public void byPosition(String name, DataFile file, List<Long> rows) {
     byPositionOf(name, name, file, rows);
   }
 
-  /** With a file of positions that lies in the folder of another table. */
+  /** Deletes rows with a position delete file that is located in another table's directory. */
   public void byPositionOf(String folder, String name, DataFile file, List<Long> rows) {
     String values =
         rows.stream()
@@ -73,7 +73,10 @@ public final class TestingDeletes {
     table.newRowDelta().addDeletes(built(table, location, rows.size(), null)).commit();
   }
 
-  /** With a file of values, in the order of those columns, in a partition such as {@code a=1}. */
+  /**
+   * Deletes rows with an equality delete file whose values follow the order of {@code columns},
+   * optionally in a partition such as {@code a=1}.
+   */
   public void byValue(String name, List<Integer> columns, String rows, String... partition) {
     Table table = table(name);
     List<NestedField> fields = columns.stream().map(table.schema()::findField).toList();
@@ -92,7 +95,7 @@ public final class TestingDeletes {
     table.newRowDelta().addDeletes(built(builder, location, 1, columns)).commit();
   }
 
-  /** With an equality delete of one BIGINT value that has bounds, as Flink writes it. */
+  /** Deletes one BIGINT value with an equality delete file that has bounds, as Flink writes it. */
   public void byBoundedValue(String name, int column, long value) {
     Table table = table(name);
     String field = table.schema().findColumnName(column);
@@ -146,7 +149,7 @@ public final class TestingDeletes {
     }
   }
 
-  /** With a deletion vector, which takes the place of the one that the file had. */
+  /** Deletes rows with a deletion vector, replacing the file's previous vector. */
   public void byVector(String name, DataFile file, List<Long> rows) {
     Table table = table(name);
     List<Long> all = deleted.computeIfAbsent(file.location(), unseen -> new ArrayList<>());

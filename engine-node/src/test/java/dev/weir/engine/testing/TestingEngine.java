@@ -37,7 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL engine over a {@link TestingWarehouse}, without a gateway. */
+/** DuckDB sessions over a {@link TestingWarehouse}, without a gateway. */
 public final class TestingEngine implements AutoCloseable {
   public static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
 
@@ -52,6 +52,8 @@ public final class TestingEngine implements AutoCloseable {
   }
 
   /**
+   * Creates the engine.
+   *
    * @param warehouse closed with the engine
    */
   public TestingEngine(Path root, TestingWarehouse warehouse) {
@@ -109,7 +111,7 @@ public final class TestingEngine implements AutoCloseable {
     return sessions;
   }
 
-  /** By which statements read hot tables; nothing is hot at first. */
+  /** Returns the fake hot tier, which is initially disabled. */
   public TestingHotTables hot() {
     return hot;
   }
@@ -118,7 +120,7 @@ public final class TestingEngine implements AutoCloseable {
     return QueryRequest.of(ADA, sql, Origin.of(Origin.Kind.CONSOLE));
   }
 
-  /** A request that is not answered from the result cache. */
+  /** Returns a request that bypasses the result cache. */
   public static QueryRequest uncached(String sql) {
     QueryRequest plain = request(sql);
     return new QueryRequest(
@@ -130,12 +132,12 @@ public final class TestingEngine implements AutoCloseable {
     return new QueryContext(UUID.randomUUID().toString(), request, now, now.plusSeconds(60));
   }
 
-  /** Rows of a query, values joined by commas. */
+  /** Returns the rows of a query, each as comma-separated values. */
   public List<String> rows(String sql) {
     return rows(request(sql));
   }
 
-  /** Rows of a query, values joined by commas. */
+  /** Returns the rows of a query, each as comma-separated values. */
   public List<String> rows(QueryRequest request) {
     try (SqlSession session = sessions.open(context(request), request.sql());
         Statement statement = session.connection().createStatement()) {

@@ -21,8 +21,8 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes each table hot for one statement, with the columns that the statement is said to look at
- * and no others. Not thread-safe.
+ * A fake hot tier that builds a copy of each table for a single statement, with exactly the
+ * requested columns. Not thread-safe.
  */
 public final class TestingHotTables implements HotTables {
   private static final AtomicLong NUMBERS = new AtomicLong(1_000_000);
@@ -37,13 +37,13 @@ public final class TestingHotTables implements HotTables {
     this.filler = filler;
   }
 
-  /** Whether tables are hot from now on. */
+  /** Enables or disables the hot tier. */
   public void turn(boolean hot) {
     on = hot;
     asked.clear();
   }
 
-  /** Columns that statements were said to look at, by table, since tables were made hot. */
+  /** Returns the columns requested for each table since the hot tier was enabled. */
   public Map<String, Set<String>> asked() {
     return asked;
   }

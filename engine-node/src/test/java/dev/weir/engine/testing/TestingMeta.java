@@ -31,7 +31,9 @@ import org.apache.iceberg.inmemory.InMemoryCatalog;
 import org.apache.iceberg.view.BaseView;
 import org.apache.iceberg.view.ViewMetadata;
 
-/** A meta service over Iceberg's in-memory catalog, reached through gRPC as the real one. */
+/**
+ * A meta service backed by Iceberg's in-memory catalog and served over gRPC like the real service.
+ */
 public final class TestingMeta extends MetaServiceGrpc.MetaServiceImplBase
     implements AutoCloseable {
   private static final Policy EVERYTHING =
@@ -58,12 +60,15 @@ public final class TestingMeta extends MetaServiceGrpc.MetaServiceImplBase
     return MetaServiceGrpc.newBlockingStub(channel);
   }
 
-  /** What {@code principal} may do with {@code namespace.table}; without it everything. */
+  /**
+   * Sets the policy of {@code principal} on {@code namespace.table}. Without a policy, the
+   * principal has all privileges.
+   */
   public void grant(String principal, String relation, Policy policy) {
     policies.put(principal + '|' + relation, policy);
   }
 
-  /** How often names were resolved. */
+  /** Returns the number of resolve calls. */
   public long resolveCalls() {
     return resolveCalls.get();
   }

@@ -29,7 +29,7 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A whole engine node over a {@link TestingWarehouse}. */
+/** A complete engine node over a {@link TestingWarehouse}. */
 public final class TestingNode implements AutoCloseable {
   private final TestingWarehouse warehouse;
   private final TestingCommands commands = new TestingCommands();
@@ -47,19 +47,21 @@ public final class TestingNode implements AutoCloseable {
   }
 
   /**
+   * Creates the node.
+   *
    * @param warehouse closed with the node
    */
   public TestingNode(Path root, TestingWarehouse warehouse, UnaryOperator<EngineConfig> change) {
     this(root, warehouse, change, (node, sessions) -> node.commands);
   }
 
-  /** A node that carries out Weir's own statements. */
+  /** Creates a node that executes real commands (DDL, DML and SHOW). */
   public static TestingNode withStatements(Path root) throws IOException {
     return withStatements(root, new TestingWarehouse(root), config -> config);
   }
 
   /**
-   * A node that carries out Weir's own statements.
+   * Creates a node that executes real commands (DDL, DML and SHOW).
    *
    * @param warehouse closed with the node
    */
@@ -91,7 +93,7 @@ public final class TestingNode implements AutoCloseable {
         new OutsideDatabases(root.resolve("secrets")));
   }
 
-  /** Files may be imported from {@code root}. */
+  /** Returns a write configuration that allows importing files from {@code root}. */
   private static WriteConfig writes(Path root) {
     WriteConfig plain = WriteConfig.defaults(root.resolve("engine"), 2, 512L << 20);
     return new WriteConfig(
@@ -132,7 +134,7 @@ public final class TestingNode implements AutoCloseable {
     return node.gateway();
   }
 
-  /** Of a node that carries out Weir's own statements. */
+  /** Returns the upload directory. Only available on a node that executes real commands. */
   public UploadFolder uploads() {
     return Objects.requireNonNull(uploads);
   }
@@ -163,7 +165,7 @@ public final class TestingNode implements AutoCloseable {
     return gateway().run(request);
   }
 
-  /** Rows as JSON. */
+  /** Returns a query's rows as JSON. */
   public static String json(QueryHandle handle) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {

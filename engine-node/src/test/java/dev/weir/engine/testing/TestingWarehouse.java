@@ -33,19 +33,21 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 
-/** Iceberg tables with real Parquet files in an object store, written by SQL. */
+/** Iceberg tables with real Parquet files in an object store, populated through SQL. */
 public final class TestingWarehouse implements AutoCloseable {
   private final Path root;
   private final ObjectStore store;
   private final TestingMeta meta;
 
-  /** In a folder under {@code root}. */
+  /** Creates a warehouse in a directory under {@code root}. */
   public TestingWarehouse(Path root) throws IOException {
     this(root, FolderObjectStore.open(Files.createDirectories(folderIn(root))));
   }
 
   /**
-   * @param store where the data files are; closed with the warehouse
+   * Creates a warehouse in a store.
+   *
+   * @param store holds the data files; closed with the warehouse
    */
   public TestingWarehouse(Path root, ObjectStore store) throws IOException {
     this.root = root;
@@ -62,7 +64,7 @@ public final class TestingWarehouse implements AutoCloseable {
     return store;
   }
 
-  /** The folder of the store, where it is one. */
+  /** Returns the store's directory, if the store is local. */
   public Path folder() {
     return folderIn(root);
   }
@@ -71,7 +73,7 @@ public final class TestingWarehouse implements AutoCloseable {
     return root.resolve("store").toAbsolutePath();
   }
 
-  /** Where the catalog's metadata is. */
+  /** Returns the file IO that holds the catalog's metadata. */
   public FileIO io() {
     return new InMemoryFileIO();
   }
@@ -95,7 +97,7 @@ public final class TestingWarehouse implements AutoCloseable {
   }
 
   /**
-   * Adds one data file with the rows of {@code sql}, whose columns are those of the table.
+   * Adds one data file with the rows of {@code sql}, whose columns must match the table's.
    *
    * @param partition values of the table's partition fields
    */
@@ -106,21 +108,18 @@ public final class TestingWarehouse implements AutoCloseable {
     return file;
   }
 
-  /** Adds a file as it is, as PyIceberg's {@code add_files} does: without field ids. */
+  /** Adds a file without field IDs, as PyIceberg's {@code add_files} does. */
   public void add(String name, String sql) {
     Table table = meta.catalog().loadTable(id(name));
     table.newAppend().appendFile(write(table, sql, List.of(), false)).commit();
   }
 
-  /**
-   * Adds a file as Hive leaves it: without field ids, and without the column that the table is
-   * partitioned by.
-   */
+  /** Adds a file as migrated from Hive: without field IDs and without the partition column. */
   public void addMigrated(String name, String sql, String column, String partition) {
     addWithout(name, sql, column, partition, false);
   }
 
-  /** Adds a file without the column that the table is partitioned by. */
+  /** Adds a file that lacks the table's partition column. */
   public void addWithout(
       String name, String sql, String column, String partition, boolean withIds) {
     Table table = meta.catalog().loadTable(id(name));
@@ -212,7 +211,10 @@ public final class TestingWarehouse implements AutoCloseable {
     bounds.put(column.fieldId(), Conversions.toByteBuffer(column.type(), parsed));
   }
 
-  /** The column's id as the writer takes it, with those of the fields inside of it. */
+  /**
+   * Returns a column's field ID, with those of its nested fields, in the syntax of DuckDB's Parquet
+   * writer.
+   */
   private static String fieldId(NestedField column) {
     if (column.type().isPrimitiveType()) {
       return quoted(column) + ": " + column.fieldId();

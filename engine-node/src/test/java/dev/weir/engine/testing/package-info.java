@@ -1,4 +1,4 @@
-/** What the engine's tests run against. */
+/** Fixtures and fakes for the engine's tests. */
 @NullMarked
 package dev.weir.engine.testing;
 

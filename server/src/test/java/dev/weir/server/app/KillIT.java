@@ -27,8 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A process is killed with SIGKILL at the worst moments of a write. The next start finds all of it
- * or nothing, nothing is left lying about, and the same statement can be sent again.
+ * Kills a process with SIGKILL at critical points of a write. After a restart, the write must be
+ * either complete or absent, no temporary files may remain, and the statement must be safe to
+ * resubmit.
  */
 @Timeout(300)
 class KillIT {
@@ -36,7 +37,7 @@ class KillIT {
 
   @TempDir Path folder;
 
-  static Stream<Arguments> otherMoments() {
+  static Stream<Arguments> otherHaltPoints() {
     Stream<Arguments> everyOtherPointOfALoad =
         EnumSet.range(HaltPoint.WHILE_STAGING, HaltPoint.BEFORE_COMMIT).stream()
             .map(point -> Arguments.of(KilledWrite.COPY, point));
@@ -57,17 +58,15 @@ class KillIT {
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("otherMoments")
-  void shouldFindAllOrNothingWhateverTheMoment(KilledWrite write, HaltPoint point)
-      throws Exception {
-    shouldFindAllOrNothingAndTakeTheStatementAgain(write, point);
+  @MethodSource("otherHaltPoints")
+  void shouldBeAtomicAtEveryHaltPoint(KilledWrite write, HaltPoint point) throws Exception {
+    shouldBeAtomicAndAllowResubmission(write, point);
   }
 
   @ParameterizedTest
   @CsvSource({"REPLACE, AFTER_FIRST_DATA_FILE", "COPY, AFTER_COMMIT"})
-  void shouldFindAllOrNothingAndTakeTheStatementAgain(KilledWrite write, HaltPoint point)
-      throws Exception {
-    // Given a process that was killed at the point
+  void shouldBeAtomicAndAllowResubmission(KilledWrite write, HaltPoint point) throws Exception {
+    // Given a process that was killed at the halt point
     Path input = writeInput();
     Process process = start(point, write, input);
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
@@ -85,7 +84,7 @@ class KillIT {
       assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
       assertNothingIsLeft(node);
 
-      // And the same statement again makes what it would have made
+      // And resubmitting the statement produces the intended result
       sendAgain(node, write, input, happened);
       assertThat(state(node, write.table())).isEqualTo(write.after());
       assertThat(
@@ -114,12 +113,13 @@ class KillIT {
   }
 
   @Test
-  void shouldKeepEveryAcknowledgedWriteOfAProcessKilledAtAnyMoment() throws Exception {
+  void shouldKeepEveryAcknowledgedWriteAfterKill() throws Exception {
     Process process = start(HaltPoint.NEVER, KilledWrite.COPY, folder);
     int acknowledged;
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       awaitLine(output, KilledProcess.COMMITTED + 4);
-      // Not Process.destroyForcibly: that would close the output, which has more acknowledgements.
+      // Not Process.destroyForcibly, which would close the output before the remaining
+      // acknowledgements are read.
       process.toHandle().destroyForcibly();
       acknowledged = 4 + (int) output.lines().filter(KillIT::isWholeCommit).count();
     }
@@ -146,7 +146,7 @@ class KillIT {
         return;
       }
     }
-    throw new AssertionError("the process ended before it said: " + wanted);
+    throw new AssertionError("the process exited before printing: " + wanted);
   }
 
   private static String state(TestingLocal node, String table) {
@@ -187,7 +187,8 @@ class KillIT {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Darrow.flight.enable_zero_copy_read=false",
                 "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
-                // The optimising compiler would take a third of the few seconds that it lives for.
+                // The optimizing compiler would consume a third of the process's few seconds of
+                // life.
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",

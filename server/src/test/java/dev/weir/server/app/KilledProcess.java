@@ -17,7 +17,10 @@ public final class KilledProcess {
   private KilledProcess() {}
 
   /**
-   * @param arguments data folder, {@link HaltPoint}, {@link KilledWrite}, file that COPY loads
+   * Runs the write.
+   *
+   * @param arguments the data directory, a {@link HaltPoint}, a {@link KilledWrite}, and the file
+   *     that COPY loads
    */
   public static void main(String[] arguments) throws Exception {
     Path root = Path.of(arguments[0]);
@@ -44,7 +47,8 @@ public final class KilledProcess {
   }
 
   private static void reach(HaltPoint here, HaltPoint halt) {
-    // The watcher of the staging folder may be late; then the kill is under way.
+    // The watcher of the staging directory may lag behind, in which case the kill is already under
+    // way.
     if (here == halt || halt == HaltPoint.WHILE_STAGING) {
       halt.halt();
     }

@@ -1,6 +1,6 @@
 package dev.weir.server.app;
 
-/** A statement during which a process is killed, over the table {@code t} of {@link #TABLE}. */
+/** A statement on the table {@code t} (see {@link #TABLE}) during which a process is killed. */
 enum KilledWrite {
   REPLACE(
       "INSERT OR REPLACE INTO t SELECT range, 1, md5(range::VARCHAR) FROM range(90000, 150000)",
@@ -14,7 +14,10 @@ enum KilledWrite {
           + " AS SELECT range AS id, 1::BIGINT AS v, md5(range::VARCHAR) AS s FROM range(60000)",
       "60000,60000,60000");
 
-  /** Files of some ten thousand rows each, so that every statement makes several. */
+  /**
+   * The target file size holds some ten thousand rows, so that every statement writes several
+   * files.
+   */
   static final String TABLE =
       "CREATE TABLE t (id BIGINT PRIMARY KEY, v BIGINT, s VARCHAR)"
           + " WITH (target_file_size = '200KB', row_group_rows = 2048)";
@@ -32,18 +35,22 @@ enum KilledWrite {
   }
 
   /**
-   * @param file what COPY calls a file with the rows 100000 to 159999
+   * Returns the statement.
+   *
+   * @param file the COPY reference of a file with the rows 100000 to 159999
    */
   String sql(String file) {
     return sql.replace("@FILE@", file);
   }
 
-  /** The table that it writes. */
+  /** Returns the table that the statement writes. */
   String table() {
     return this == CREATE_AS ? "u" : "t";
   }
 
-  /** Count, distinct keys and sum of v when it has happened. */
+  /**
+   * Returns the expected row count, distinct key count and sum of v after the write has committed.
+   */
   String after() {
     return after;
   }

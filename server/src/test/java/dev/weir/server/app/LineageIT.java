@@ -21,7 +21,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Where tables come from and who reads them, from the statement to what people see of it. */
+/**
+ * Tests table lineage and reader tracking end to end, from statements to the REST API and the CLI.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 class LineageIT {
@@ -39,7 +41,7 @@ class LineageIT {
   }
 
   @Test
-  void shouldFollowATableUpAndDownAsFarAsSomebodyMaySee() throws Exception {
+  void shouldShowUpstreamAndDownstreamLineageVisibleToUser() throws Exception {
     // Given
     admin.succeed("CREATE SCHEMA flow");
     admin.succeed("CREATE TABLE flow.raw (id BIGINT, price DOUBLE, PRIMARY KEY (id))");
@@ -71,7 +73,7 @@ class LineageIT {
     assertThat(seen.at("/from/0/user").asText()).isEqualTo("admin");
     assertThat(seen.at("/from/0/sql").isNull()).isTrue();
 
-    // And who reads it
+    // And the table's readers are listed
     JsonNode readers = TestingApi.json(admin.get("/api/v1/catalog/flow/sales/readers"));
     assertThat(readers.at("/users/0/user").asText()).isEqualTo("flora");
     assertThat(readers.at("/users/0/reads").asInt()).isEqualTo(2);
@@ -83,19 +85,16 @@ class LineageIT {
     assertThat(TestingApi.error(user.get("/api/v1/catalog/flow/raw/lineage")).path("code").asText())
         .isEqualTo("TABLE_NOT_FOUND");
 
-    // And on the command line
+    // And the CLI shows the lineage
     List<String> lines = lineage("table/flow.top");
     assertThat(lines)
-        .startsWith("flow.top", "  made of:")
+        .startsWith("flow.top", "  upstream:")
         .anyMatch(line -> line.startsWith("    flow.sales  by admin, 20"))
-        .contains(
-            "      total ← total",
-            "        total ← price",
-            "  what is made of it: nothing that is known");
+        .contains("      total ← total", "        total ← price", "  downstream: none known");
   }
 
   @Test
-  void shouldDescribeAViewAndAskForTheRightToAlterIt() throws Exception {
+  void shouldRequireAlterPrivilegeToDescribeView() throws Exception {
     // Given
     admin.succeed("CREATE SCHEMA words");
     admin.succeed("CREATE VIEW words.greetings AS SELECT 'hello' AS word");
@@ -121,8 +120,8 @@ class LineageIT {
   }
 
   @Test
-  void shouldNameWhatUsesAColumnBeforeItIsDropped() {
-    // Given a column that a dashboard reads through a view, and one that nothing reads
+  void shouldListDependentsOfColumnBeforeDrop() {
+    // Given a column that a dashboard reads through a view, and an unused column
     admin.succeed("CREATE SCHEMA shop");
     admin.succeed(
         "CREATE TABLE shop.orders (id BIGINT, total DOUBLE, note VARCHAR, PRIMARY KEY (id))");
@@ -143,7 +142,7 @@ class LineageIT {
     assertThat(refused.path("message").asText())
         .isEqualTo("Column total is used by the dashboard 'Sales', the dashboard 'Secret'.");
     assertThat(TestingApi.error(user.delete(total)).path("message").asText())
-        .contains("'Sales' (perhaps", "1 that is not shared with you")
+        .contains("'Sales' (possibly", "1 that is not shared with you")
         .doesNotContain("Secret");
     assertThat(TestingApi.error(user.delete("/api/v1/catalog/shop/orders")).path("code").asText())
         .isEqualTo("PERMISSION_DENIED");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Live sockets: who gets one, what is said on it, and how it ends. */
+/** Tests the live WebSocket: authentication, messages and closing. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -53,7 +53,7 @@ class LiveIT {
     admin = new TestingApi(base, node.adminToken());
   }
 
-  /** Every socket of a test is closed by it, and leaves nothing behind. */
+  /** Checks that each test closed all of its sockets and that the server released them. */
   @AfterEach
   void awaitNoSocket() throws InterruptedException {
     for (int i = 0; i < 600 && seats.taken() > 0; i++) {
@@ -63,7 +63,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldGreetAndAnswerPings() {
+  void shouldSendGreetingAndRespondToPings() {
     try (TestingSocket socket = TestingSocket.as(admin)) {
       // Then
       JsonNode hello = socket.next();
@@ -76,7 +76,7 @@ class LiveIT {
         socket.send(PING.formatted(id));
       }
 
-      // Then in their order
+      // Then the responses arrive in order
       for (String id : List.of("7", "\"a \\\" b\"", "-1.5")) {
         assertThat(socket.next())
             .isEqualTo(TestingApi.json("{\"type\": \"pong\", \"id\": " + id + "}"));
@@ -85,7 +85,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldGreetABrowserOnAPageOfThisServer() {
+  void shouldAcceptSameOriginBrowser() {
     try (TestingSocket socket =
         TestingSocket.open(base, "Cookie", cookie(), "Origin", "http://" + base.getAuthority())) {
       assertThat(socket.next().path("user").asText()).isEqualTo("admin");
@@ -93,7 +93,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldRefuseABrowserOnAPageOfAnotherSite() {
+  void shouldRejectCrossOriginBrowser() {
     String cookie = cookie();
     for (String origin :
         List.of(
@@ -103,24 +103,32 @@ class LiveIT {
             "http://" + base.getHost() + ":1",
             "http://evil.example/" + base.getAuthority(),
             "null")) {
-      assertRefused(403, "PERMISSION_DENIED", "page", "Cookie", cookie, "Origin", origin);
+      assertRefused(
+          403, "PERMISSION_DENIED", "must originate from", "Cookie", cookie, "Origin", origin);
     }
-    assertRefused(403, "PERMISSION_DENIED", "page", "Cookie", cookie);
+    assertRefused(403, "PERMISSION_DENIED", "must originate from", "Cookie", cookie);
   }
 
   @Test
-  void shouldRefuseWhoDoesNotSayWhoTheyAre() {
+  void shouldRejectUnauthenticatedClient() {
     String own = "http://" + base.getAuthority();
-    assertRefused(401, "UNAUTHENTICATED", "no token");
+    assertRefused(401, "UNAUTHENTICATED", "no authentication token");
     assertRefused(401, "UNAUTHENTICATED", "token", "Authorization", "Bearer weir_wrong");
     assertRefused(401, "UNAUTHENTICATED", "Bearer", "Authorization", node.adminToken());
     assertRefused(401, "UNAUTHENTICATED", "scheme", "Authorization", "Bearer ");
     assertRefused(401, "UNAUTHENTICATED", "ended", "Cookie", "weir_session=x", "Origin", own);
-    assertRefused(401, "UNAUTHENTICATED", "no token", "Cookie", "weir_session=", "Origin", own);
+    assertRefused(
+        401,
+        "UNAUTHENTICATED",
+        "no authentication token",
+        "Cookie",
+        "weir_session=",
+        "Origin",
+        own);
   }
 
   @Test
-  void shouldSayThatItTakesSocketsOnly() {
+  void shouldRejectPlainHttpRequest() {
     HttpResponse<String> answer = admin.get("/api/v1/live");
     assertThat(answer.statusCode()).isEqualTo(400);
     assertThat(TestingApi.error(answer).path("message").asText()).contains("WebSocket");
@@ -144,7 +152,7 @@ class LiveIT {
         "{\"type\": \"dance\", \"id\": 1}",
         "{\"type\": {\"type\": \"ping\"}, \"id\": 1}",
       })
-  void shouldSayWhatItDoesNotUnderstandAndStay(String message) {
+  void shouldReportMalformedMessageAndStayOpen(String message) {
     try (TestingSocket socket = TestingSocket.as(admin)) {
       socket.next();
       assertError(socket.send(message).next(), "BAD_REQUEST");
@@ -153,7 +161,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldNotTakeBytesAndStay() {
+  void shouldRejectBinaryMessageAndStayOpen() {
     try (TestingSocket socket = TestingSocket.as(admin)) {
       socket.next();
       assertError(socket.sendBytes(new byte[] {1, 2, 3}).next(), "BAD_REQUEST");
@@ -162,7 +170,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldTakeMessagesUpToTheLimitAndCloseBeyond() {
+  void shouldAcceptMessagesUpToLimitAndCloseBeyondIt() {
     String large = "\"" + "x".repeat(16_000) + "\"";
     try (TestingSocket socket = TestingSocket.as(admin)) {
       socket.next();
@@ -178,7 +186,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldNotTakeALargeMessageInSmallParts() {
+  void shouldRejectOversizedFragmentedMessage() {
     try (TestingSocket socket = TestingSocket.as(admin)) {
       socket.next();
       String part = "x".repeat(10_000);
@@ -189,7 +197,7 @@ class LiveIT {
   }
 
   @Test
-  void shouldLimitTheSocketsOfAUserAndOfAll() {
+  void shouldLimitSocketsPerUserAndInTotal() {
     // Given
     TestingApi ivo = admin.asNewUser("ivo", meta);
     List<TestingSocket> open = new ArrayList<>();
@@ -199,20 +207,20 @@ class LiveIT {
         open.getLast().next();
       }
 
-      // Then one user cannot have more, but others can
+      // Then that user cannot open more sockets, but other users can
       assertRefused(503, "QUEUE_FULL", "4", "Authorization", "Bearer " + ivo.token());
       for (int i = SOCKETS_OF_USER_MAX; i < SOCKETS_MAX; i++) {
         open.add(TestingSocket.as(admin));
         open.getLast().next();
       }
 
-      // And all together cannot have more
+      // And the total is limited too
       assertRefused(503, "QUEUE_FULL", "6", "Authorization", "Bearer " + admin.token());
 
       // When
       open.removeLast().close();
 
-      // Then there is room again, as soon as the server has seen it
+      // Then a slot is free again once the server has noticed the close
       open.add(openWhenThereIsRoom(admin));
       assertThat(open.getLast().next().path("type").asText()).isEqualTo("hello");
     } finally {
@@ -249,8 +257,8 @@ class LiveIT {
   }
 
   @Test
-  void shouldPingSilentClientsAndKeepThoseThatAnswer() throws Exception {
-    // Given a client that answers pings, and one that does not
+  void shouldPingIdleClientsAndKeepResponsiveOnes() throws Exception {
+    // Given one client that responds to pings and one that does not
     try (TestingSocket alive = TestingSocket.as(admin);
         Socket dead = new Socket(base.getHost(), base.getPort())) {
       alive.next();
@@ -269,13 +277,13 @@ class LiveIT {
                   .formatted(base.getAuthority(), node.adminToken())
                   .getBytes(StandardCharsets.US_ASCII));
 
-      // When the server has had enough
+      // When the server closes the unresponsive connection
       byte[] came = readAll(dead.getInputStream());
 
-      // Then it had asked before
+      // Then it had sent a ping first
       String text = new String(came, StandardCharsets.ISO_8859_1);
       assertThat(text).startsWith("HTTP/1.1 101").contains("\"hello\"");
-      assertThat(text).contains("\u0089\u0000").contains("no sign of life");
+      assertThat(text).contains("\u0089\u0000").contains("ping timeout");
       assertThat(alive.isOpen()).isTrue();
       assertThat(alive.send(PING.formatted("1")).next().path("id").asInt()).isEqualTo(1);
     }
@@ -286,15 +294,15 @@ class LiveIT {
     try {
       from.transferTo(came);
     } catch (IOException reset) {
-      // The other end did not wait for ours; what came is what matters.
+      // The server closed the connection abruptly; only the bytes received so far matter.
       return came.toByteArray();
     }
     return came.toByteArray();
   }
 
   @Test
-  void shouldLiveThroughAFloodOfMessages() {
-    // Given a client that sends and does not wait
+  void shouldSurviveMessageFlood() {
+    // Given a client that sends without waiting for responses
     try (TestingSocket socket = TestingSocket.as(admin)) {
       socket.next();
       Throwable cut =
@@ -305,7 +313,7 @@ class LiveIT {
                 }
               });
 
-      // Then it is answered in order, up to where it was too fast
+      // Then responses arrive in order until the client exceeds the limit
       int answered = 0;
       while (socket.hasNext()) {
         assertThat(socket.next().path("id").asInt()).isEqualTo(answered++);
@@ -314,7 +322,7 @@ class LiveIT {
         assertThat(socket.closeCode()).isEqualTo(1008);
       }
     }
-    // And the server serves others
+    // And the server still serves other clients
     assertThat(admin.get("/api/v1/session").statusCode()).isEqualTo(200);
   }
 
@@ -327,7 +335,10 @@ class LiveIT {
         .split(";", 2)[0];
   }
 
-  /** A client of sockets sees the status; what the body says is asked for as plain HTTP. */
+  /**
+   * Asserts that the upgrade is rejected. A WebSocket client sees only the status, so the body is
+   * fetched with plain HTTP.
+   */
   private void assertRefused(int status, String code, String said, String... headers) {
     Throwable refused = catchThrowable(() -> TestingSocket.open(base, headers).close());
     assertThat(refused)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files on the command line: {@code ./weir load}, and what {@code ./weir sql} exports. */
+/** Tests {@code ./weir load}, including loading the files that {@code ./weir sql} exports. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -39,7 +39,7 @@ class LoadCommandIT {
           + " pair STRUCT(x BIGINT, y VARCHAR), m MAP(VARCHAR, DOUBLE), parts BLOB[],"
           + " PRIMARY KEY (id))";
 
-  /** Each column has some of these, and NULL. */
+  /** Sample values for each column, which also contains NULLs. */
   private static final List<List<String>> VALUES =
       List.of(
           List.of("true", "false"),
@@ -95,8 +95,8 @@ class LoadCommandIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"csv", "json"})
-  void shouldLoadWhatItHasExported(String format) throws Exception {
-    // Given rows of all types, other ones for each format
+  void shouldRoundTripExportedFile(String format) throws Exception {
+    // Given rows of all types, different for each format
     admin.succeed("CREATE TABLE sent_" + format + COLUMNS);
     admin.succeed("CREATE TABLE back_" + format + COLUMNS);
     admin.succeed("INSERT INTO sent_" + format + " VALUES " + rows(new Random(format.hashCode())));
@@ -126,7 +126,7 @@ class LoadCommandIT {
   }
 
   @Test
-  void shouldTellOfRowsThatAreLeftOut() throws Exception {
+  void shouldReportRejectedRows() throws Exception {
     StringBuilder text = new StringBuilder("id,amount\n");
     for (int id = 1; id <= 3_000; id++) {
       text.append(id).append(id == 2_500 ? ",n/a\n" : ",1.5\n");
@@ -141,13 +141,13 @@ class LoadCommandIT {
     assertThat(refused.err()).contains("--generate-key").doesNotContain("GENERATE_KEY");
     assertThat(loaded.out())
         .contains(
-            "amounts.csv: 2,999 rows", "1 row was left out", "line 2501, column amount: 'n/a'");
+            "amounts.csv: 2,999 rows", "1 row was rejected", "line 2501, column amount: 'n/a'");
     assertThat(admin.rows("SELECT sum(amount) FROM amounts"))
         .isEqualTo(TestingApi.json("[[4498.5]]"));
   }
 
   @Test
-  void shouldTakeEveryOption() throws Exception {
+  void shouldAcceptEveryOption() throws Exception {
     Path file = temp.resolve("prices.txt");
     Files.write(
         file,

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The door of scrapers: open, and it tells nothing that only some may know. */
+/** Tests the metrics endpoint, which is unauthenticated and must expose no sensitive data. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 class MetricsIT {
@@ -27,8 +27,8 @@ class MetricsIT {
   @Inject LocalNode node;
 
   @Test
-  void shouldTellAScraperWithoutATokenAndNameNoData() {
-    // Given a query with a name in it
+  void shouldServeMetricsWithoutTokenAndExposeNoData() {
+    // Given a query that contains a recognizable name
     TestingApi admin = new TestingApi(base, node.adminToken());
     admin.succeed("CREATE TABLE secretive (id BIGINT, PRIMARY KEY (id))");
 
@@ -55,7 +55,7 @@ class MetricsIT {
   }
 
   @Test
-  void shouldOpenNothingBesideReadingThem() {
+  void shouldAllowOnlyReadingMetricsWithoutToken() {
     TestingApi nobody = new TestingApi(base, null);
     assertThat(
             TestingApi.send(nobody.request("/metrics").POST(BodyPublishers.noBody())).statusCode())

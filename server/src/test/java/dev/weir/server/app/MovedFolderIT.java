@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A data folder that was renamed or copied opens where it is now, with everything in it. */
+/**
+ * Tests that a renamed or copied data directory opens at its new location with all of its contents.
+ */
 @Timeout(300)
 class MovedFolderIT {
   private static final String SUM = "SELECT count(*), sum(n), count(note) FROM t";
@@ -41,8 +43,8 @@ class MovedFolderIT {
   @TempDir Path temp;
 
   @Test
-  void shouldReadAndWriteEverythingInAFolderThatWasRenamed() throws IOException {
-    // Given a table with a history, a view over it, and rows that other engines have deleted
+  void shouldReadAndWriteRenamedDirectory() throws IOException {
+    // Given a table with several snapshots, a view over it, and rows deleted by other engines
     Path first = temp.resolve("first");
     String snapshot;
     try (TestingLocal node = new TestingLocal(first)) {
@@ -60,7 +62,7 @@ class MovedFolderIT {
       deleteByVector(node, "vectors");
     }
 
-    // When it is renamed, and renamed again
+    // When the directory is renamed twice
     Path second = Files.move(first, temp.resolve("second"));
     assertWhole(second, snapshot, 100);
     Path third = Files.move(second, temp.resolve("a longer name elsewhere"));
@@ -86,7 +88,10 @@ class MovedFolderIT {
     }
   }
 
-  /** PyIceberg, Trino and DuckDB open the very locations, and trust the sizes beside them. */
+  /**
+   * Checks the locations and file sizes in the metadata, which PyIceberg, Trino and DuckDB use
+   * verbatim.
+   */
   private static void assertTrueForOtherReaders(TestingLocal node, String name) throws IOException {
     Table table = table(node, name);
     String root = node.node().store().locationOf("warehouse") + "/";
@@ -163,7 +168,7 @@ class MovedFolderIT {
   }
 
   @Test
-  void shouldLeaveTheFolderAloneFromWhichItWasCopied() throws IOException {
+  void shouldNotModifyOriginalOfCopiedDirectory() throws IOException {
     Path original = temp.resolve("original");
     Path copy = temp.resolve("copy");
     try (TestingLocal node = new TestingLocal(original)) {
@@ -183,7 +188,10 @@ class MovedFolderIT {
     }
   }
 
-  /** As {@code cp -al} does for a quick backup: tables share their files. */
+  /**
+   * Copies a directory with hard links, like a {@code cp -al} backup, so that both copies share
+   * their files.
+   */
   private static void copyWithLinks(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
@@ -200,7 +208,7 @@ class MovedFolderIT {
   }
 
   @Test
-  void shouldOpenWhenOneTableIsDamaged() throws IOException {
+  void shouldOpenWhenOneTableIsCorrupt() throws IOException {
     Path first = temp.resolve("first");
     try (TestingLocal node = new TestingLocal(first)) {
       node.run("CREATE TABLE good (id BIGINT PRIMARY KEY)");
@@ -228,11 +236,11 @@ class MovedFolderIT {
   }
 
   /**
-   * The journal of a write whose outcome was unknown names files that were committed after all; the
-   * snapshot that added them is gone, and later ones still have them.
+   * The journal of a write with an unknown outcome lists files that were in fact committed. The
+   * snapshot that added them has expired, but later snapshots still reference them.
    */
   @Test
-  void shouldKeepFilesWhoseFirstSnapshotAnotherToolHasExpired() throws IOException {
+  void shouldKeepFilesWhoseFirstSnapshotWasExpiredExternally() throws IOException {
     Path folder = temp.resolve("data");
     try (TestingLocal node = new TestingLocal(folder)) {
       node.run("CREATE TABLE t (id BIGINT PRIMARY KEY)");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** An object store that tells how far a write has got, on the thread of the write. */
+/** An object store that reports the progress of a write, on the writing thread. */
 final class ObservedStore implements ObjectStore {
   private final ObjectStore inner;
   private final Consumer<HaltPoint> observer;

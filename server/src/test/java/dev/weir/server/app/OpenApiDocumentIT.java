@@ -27,8 +27,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds the committed OpenAPI document against what the process answers. When it fails, look at the
- * difference to {@code target/openapi.json}, copy it and run {@code npm run api} in {@code web/ui}.
+ * Checks the committed OpenAPI document against the one that the server generates. On failure,
+ * review the difference from {@code target/openapi.json}, copy that file and run {@code npm run
+ * api} in {@code web/ui}.
  */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
@@ -42,8 +43,8 @@ class OpenApiDocumentIT {
   @Inject MetaServiceBlockingStub meta;
 
   @Test
-  void shouldBeTheCommittedDocument() throws Exception {
-    // Given the document, which nobody needs a token for
+  void shouldMatchCommittedDocument() throws Exception {
+    // Given the document, which requires no token
     HttpResponse<String> answer = new TestingApi(base, null).get("/api/v1/openapi?format=json");
     String served =
         TestingApi.JSON
@@ -58,7 +59,7 @@ class OpenApiDocumentIT {
   }
 
   @Test
-  void shouldDescribeEveryAnswerAndEveryFailure() throws Exception {
+  void shouldDescribeEveryResponseAndError() throws Exception {
     List<String> vague = new ArrayList<>();
     for (Call call : calls()) {
       JsonNode responses = call.operation().path("responses");
@@ -89,7 +90,7 @@ class OpenApiDocumentIT {
   }
 
   @Test
-  void shouldNameOnlySchemasThatAreThere() throws Exception {
+  void shouldReferenceOnlyExistingSchemas() throws Exception {
     JsonNode document = committed();
     TreeSet<String> named = new TreeSet<>();
     document.findValuesAsText("$ref").forEach(named::add);
@@ -99,8 +100,8 @@ class OpenApiDocumentIT {
   }
 
   @Test
-  void shouldAskForATokenThatIsGoodAtEveryCall() throws Exception {
-    // Given tokens that were never good and tokens that no longer are
+  void shouldRequireValidTokenForEveryOperation() throws Exception {
+    // Given tokens that were never valid and tokens that are no longer valid
     TestingApi admin = new TestingApi(base, node.adminToken());
     admin.succeed("CREATE USER gone");
     admin.succeed("CREATE USER stays");
@@ -171,7 +172,7 @@ class OpenApiDocumentIT {
   }
 
   @Test
-  void shouldBeWhereHintsSayThatItIs() {
+  void shouldBeServedAtPathGivenInHints() {
     TestingApi admin = new TestingApi(base, node.adminToken());
     for (HttpResponse<String> answer :
         List.of(
@@ -185,7 +186,7 @@ class OpenApiDocumentIT {
   }
 
   private record Call(String method, String path, JsonNode operation) {
-    /** With a body that it would understand, or nearly, so that only the token is wrong. */
+    /** Builds the request with a plausible body, so that only the token is wrong. */
     HttpRequest.Builder request(URI base) {
       return new TestingApi(base, null)
           .request(path.replaceAll("\\{[^}]*}", "x"))

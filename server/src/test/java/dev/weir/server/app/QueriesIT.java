@@ -17,7 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The life of a query through REST: submitted, followed, cancelled, found again. */
+/**
+ * Tests the lifecycle of a query through REST: submitting, following, cancelling and looking it up.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -40,7 +42,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldTellTheCourseOfAQueryUpToItsEnd() {
+  void shouldStreamStatusUntilQueryFinishes() {
     // When
     String id = admin.submit("SELECT number, number::VARCHAR FROM numbers(3000000)");
     List<TestingApi.Event> events = admin.follow(id, event -> true);
@@ -64,14 +66,14 @@ class QueriesIT {
   }
 
   @Test
-  void shouldGoOnWhenWhoFollowsGoesAwayAndTakeItUpAgain() {
-    // Given a query that is followed until it runs, and then no longer
+  void shouldKeepRunningAfterFollowerDisconnectsAndAllowReconnect() {
+    // Given a query whose follower disconnects once it is running
     String id = admin.submit(ENDLESS);
     List<TestingApi.Event> first =
         admin.follow(id, event -> !event.data().path("state").asText().equals("RUNNING"));
     assertThat(first.getLast().data().path("state").asText()).isEqualTo("RUNNING");
 
-    // When it is followed again, and cancelled meanwhile
+    // When the query is followed again and then cancelled
     List<TestingApi.Event> second =
         admin.follow(
             id,
@@ -89,7 +91,7 @@ class QueriesIT {
     assertThat(last.at("/error/code").asText()).isEqualTo("CANCELLED");
     assertThat(last.at("/error/queryId").asText()).isEqualTo(id);
 
-    // And a query that ended tells only that
+    // And following a finished query yields only its final status
     assertThat(admin.follow(id, event -> true)).hasSize(1);
     HttpResponse<String> rows = admin.get("/api/v1/queries/" + id + "/rows");
     assertThat(rows.statusCode()).isEqualTo(499);
@@ -98,7 +100,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldAnswerWhoWaitsAtTheEndOrWhenTheTimeIsUp() {
+  void shouldRespondToWaitWhenQueryFinishesOrTimeElapses() {
     String ended = admin.submit("SELECT count(*) FROM range(50000000) r(i) WHERE hash(i) = 3");
     assertThat(state(ended + "?wait=30")).isEqualTo("SUCCEEDED");
     assertThat(state(ended + "?wait=30")).isEqualTo("SUCCEEDED");
@@ -108,7 +110,8 @@ class QueriesIT {
       assertThat(state(endless + "?wait=1")).isIn("PLANNING", "QUEUED", "RUNNING");
       HttpResponse<String> refused = admin.get("/api/v1/queries/" + endless + "?wait=31");
       assertThat(refused.statusCode()).isEqualTo(400);
-      assertThat(TestingApi.error(refused).path("message").asText()).isEqualTo("'wait' is 31.");
+      assertThat(TestingApi.error(refused).path("message").asText())
+          .isEqualTo("The parameter 'wait' is out of range: 31.");
     } finally {
       admin.delete("/api/v1/queries/" + endless);
     }
@@ -120,7 +123,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldHaveNoRowsWhileItRuns() {
+  void shouldReturnNoRowsWhileRunning() {
     String id = admin.submit(ENDLESS);
     try {
       JsonNode page = TestingApi.json(admin.get("/api/v1/queries/" + id + "/rows"));
@@ -157,7 +160,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldAnswerAStatementThatFailsWithItsPlace() {
+  void shouldReportPositionOfFailedStatement() {
     JsonNode error = admin.fail("SELECT 1,\n  nothing");
 
     assertThat(error.path("code").asText()).isEqualTo("COLUMN_NOT_FOUND");
@@ -191,7 +194,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldExplainWhatIsExpectedSoThatItsFilesAreThere() throws Exception {
+  void shouldWarmQueriesByExplainingThem() throws Exception {
     HttpResponse<String> answer =
         admin.post("/api/v1/queries/warm", "{\"queries\": [\"SELECT 1\", \"SELECT 2;\"]}");
 
@@ -205,7 +208,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithOneOfThoseThatAreExpected() {
+  void shouldReportInvalidQueryInWarmRequest() {
     HttpResponse<String> wrong =
         admin.post("/api/v1/queries/warm", "{\"queries\": [\"SELECT 1\", \"SELECT\\n  2 +\"]}");
     assertThat(TestingApi.error(wrong).path("line").asInt()).isEqualTo(2);
@@ -217,7 +220,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldNotKnowAQueryThatNeverWas() {
+  void shouldReturnNotFoundForUnknownQuery() {
     for (String path : List.of("", "/rows", "/events")) {
       HttpResponse<String> answer = admin.get("/api/v1/queries/q-never" + path);
       assertThat(answer.statusCode()).as(path).isEqualTo(404);
@@ -229,14 +232,14 @@ class QueriesIT {
   }
 
   @Test
-  void shouldHideAQueryFromEverybodyButItsOwnerAndAdministrators() {
+  void shouldShowQueryOnlyToOwnerAndAdministrators() {
     // Given
     TestingApi ada = admin.asNewUser("ada", meta);
     TestingApi bob = admin.asNewUser("bob", meta);
     String done = ada.succeed("SELECT 'secret of ada'").path("id").asText();
     String running = ada.submit(ENDLESS);
 
-    // Then nobody else can tell it from one that is not there
+    // Then other users cannot distinguish it from a query that does not exist
     for (String id : List.of(done, running)) {
       for (String path : List.of("", "/rows", "/events")) {
         HttpResponse<String> others = bob.get("/api/v1/queries/" + id + path);
@@ -258,7 +261,7 @@ class QueriesIT {
   }
 
   @Test
-  void shouldListTheNewestFirstAndNoMoreThanAsked() {
+  void shouldListNewestFirstUpToLimit() {
     String first = admin.succeed("SELECT 'first'").path("id").asText();
     String second = admin.succeed("SELECT 'second'").path("id").asText();
 

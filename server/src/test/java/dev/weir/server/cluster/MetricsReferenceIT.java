@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What gateways and compute nodes tell Prometheus is what docs/reference/metrics.md says, which the
- * chart's alerts and dashboards are held against.
+ * Checks that the metrics exported by gateways and compute nodes match docs/reference/metrics.md,
+ * against which the chart's alerts and dashboards are checked.
  */
 class MetricsReferenceIT {
 
@@ -35,7 +35,9 @@ class MetricsReferenceIT {
       cluster.run("SELECT 1").await();
 
       Set<String> exported = rows(ofCompute);
-      assertThat(rows(cluster.metrics())).as("what both count").containsAll(exported);
+      assertThat(rows(cluster.metrics()))
+          .as("metrics exported by both gateways and compute nodes")
+          .containsAll(exported);
       exported.addAll(rows(cluster.metrics()));
       exported.addAll(rowsOfMetadata(root));
       assertThat(documented()).isEqualTo(exported);
@@ -52,7 +54,7 @@ class MetricsReferenceIT {
   private static Set<String> documented() throws IOException {
     return Files.readAllLines(Path.of("../docs/reference/metrics.md")).stream()
         .filter(line -> line.startsWith("| `weir_"))
-        // Those of other parts: the operator, and the web servers that do jobs.
+        // Exclude the metrics of other components: the operator, and the web servers that run jobs.
         .filter(line -> !line.startsWith("| `weir_operator_") && !line.startsWith("| `weir_job"))
         .collect(Collectors.toSet());
   }

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Workers, locks and messages while a real PostgreSQL or Redis restarts under load. */
+/** Tests workers, locks and messages while a real PostgreSQL or Redis restarts under load. */
 @Timeout(240)
 class QueueRecoveryIT {
   private static final QueueLimits LIMITS = QueueLimits.standard();
@@ -167,7 +167,7 @@ class QueueRecoveryIT {
     closing(stop::countDown);
     until("jobs flow", () -> acknowledged.size() >= 20);
 
-    // When the server is away for longer than a claim holds
+    // When the server is down for longer than a job's lease
     long claimsExpire =
         System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LIMITS.leaseMillis() + 1_000);
     outage.run();

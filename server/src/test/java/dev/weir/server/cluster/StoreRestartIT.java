@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Statements while the S3 server is stopped and started again. */
+/** Tests statements while the S3 server is stopped and restarted. */
 @Timeout(180)
 class StoreRestartIT {
-  /** Longer than the retries that do not wait for an outage. */
+  /** Longer than the ordinary retries, so that only waiting out the outage can succeed. */
   private static final Duration OUTAGE = Duration.ofSeconds(2);
 
   @TempDir Path root;

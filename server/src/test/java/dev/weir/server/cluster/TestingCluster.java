@@ -53,8 +53,8 @@ import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bucket, meta, a gateway and as many compute nodes as a test starts, which reach one another by
- * ports as pods do; and one process that does all by itself, to compare with.
+ * A bucket, a meta service, a gateway and any number of compute nodes, connected over ports like
+ * pods. Also provides an all-in-one node for comparison.
  */
 final class TestingCluster implements AutoCloseable {
   static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
@@ -64,7 +64,7 @@ final class TestingCluster implements AutoCloseable {
   private static final long MEMORY = 256L << 20;
 
   static {
-    // After a test of the whole process DriverManager knows the driver of that test's loader only.
+    // After a @QuarkusTest, DriverManager knows only the driver of that test's class loader.
     DuckDBDriver unused = new DuckDBDriver();
   }
 
@@ -127,7 +127,10 @@ final class TestingCluster implements AutoCloseable {
     return config(root.resolve(name));
   }
 
-  /** Without anything hot, so that what a query counts does not depend on those before it. */
+  /**
+   * Returns a configuration without a hot tier, so that a query's statistics do not depend on
+   * earlier queries.
+   */
   static EngineConfig config(Path folder) {
     EngineConfig defaults = EngineConfig.defaults(folder, THREADS, MEMORY);
     return defaults
@@ -171,12 +174,12 @@ final class TestingCluster implements AutoCloseable {
     return MetaServiceGrpc.newBlockingStub(channel);
   }
 
-  /** Where MetaService is reached. */
+  /** Returns the port of MetaService. */
   int metaPort() {
     return meta.grpcPort().orElseThrow();
   }
 
-  /** The bucket of all data. */
+  /** Returns the bucket that holds all data. */
   StorageConfig.S3 bucket() {
     return bucket;
   }
@@ -185,7 +188,7 @@ final class TestingCluster implements AutoCloseable {
     return store;
   }
 
-  /** Everything in one process, started when it is first asked for. */
+  /** Returns the all-in-one node, starting it on first use. */
   EngineNode single() {
     if (single == null) {
       single =
@@ -202,7 +205,7 @@ final class TestingCluster implements AutoCloseable {
     return metrics;
   }
 
-  /** A compute node of the default cluster. The caller closes it. */
+  /** Starts a compute node of the default cluster. The caller must close it. */
   ComputeNode compute(String id) {
     return compute(id, TOKEN);
   }
@@ -222,7 +225,7 @@ final class TestingCluster implements AutoCloseable {
         new ComputeNode.Surroundings(store, io, meta(), PartToken.of(token), registry));
   }
 
-  /** A compute node of another cluster. The caller closes it. */
+  /** Starts a compute node of the given cluster. The caller must close it. */
   ComputeNode computeOf(String cluster, String id) {
     return ComputeNode.start(
         config("compute-" + id).withCluster(cluster),
@@ -231,7 +234,7 @@ final class TestingCluster implements AutoCloseable {
             store, io, meta(), PartToken.of(TOKEN), new CollectorRegistry()));
   }
 
-  /** A cluster with generous limits. */
+  /** Returns a cluster definition with generous limits. */
   static ClusterDefinition.Builder definition(String name) {
     return ClusterDefinition.newBuilder()
         .setName(name)
@@ -239,12 +242,12 @@ final class TestingCluster implements AutoCloseable {
         .setQueueMax(50);
   }
 
-  /** Stores the warehouse's settings, and returns when they are in force. */
+  /** Stores the warehouse's settings and waits until they take effect. */
   void store(WarehouseSettings settings) throws InterruptedException {
     WarehouseSettingsCache.put(meta(), settings);
   }
 
-  /** One that brings tables before anybody asks for them. */
+  /** Starts a compute node that prefetches tables with the given strategy. */
   ComputeNode compute(String id, CacheStrategy cache, CollectorRegistry registry) {
     return compute(
         new ComputeConfig(id, "127.0.0.1", "127.0.0.1", 0, 200, 10_000, 60_000, cache, null),
@@ -252,13 +255,13 @@ final class TestingCluster implements AutoCloseable {
         registry);
   }
 
-  /** Quick to be noticed, and patient when it closes. */
+  /** Returns a configuration with fast lease renewal and a long drain timeout. */
   static ComputeConfig computeConfig(String id) {
     return new ComputeConfig(
         id, "127.0.0.1", "127.0.0.1", 0, 200, 10_000, 60_000, CacheStrategy.LOAD_ON_DEMAND, null);
   }
 
-  /** A compute node in a process of its own. */
+  /** Starts a compute node in a separate process. */
   Process process(String id) throws IOException {
     return ComputeProcess.start(
         id, root.resolve("compute-" + id), bucket, meta.grpcPort().orElseThrow());
@@ -268,12 +271,12 @@ final class TestingCluster implements AutoCloseable {
     return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
   }
 
-  /** Runs a statement to its end, as administrator. */
+  /** Runs a statement to completion as an administrator. */
   QueryHandle run(String sql) {
     return gateway.gateway().run(request(sql));
   }
 
-  /** Rows as JSON. */
+  /** Returns a query's rows as JSON. */
   static String json(QueryHandle query) {
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
     try {
@@ -284,7 +287,7 @@ final class TestingCluster implements AutoCloseable {
     return rows.toString(StandardCharsets.UTF_8);
   }
 
-  /** Returns when it holds; the test's own timeout ends it otherwise. */
+  /** Waits until the condition holds, relying on the test's own timeout. */
   static void await(BooleanSupplier condition) throws InterruptedException {
     while (!condition.getAsBoolean()) {
       Thread.sleep(Duration.ofMillis(10));

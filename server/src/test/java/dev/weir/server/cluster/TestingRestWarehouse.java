@@ -55,7 +55,7 @@ import org.apache.iceberg.rest.RESTCatalog;
 import org.duckdb.DuckDBDriver;
 
 /**
- * Gateways that commit as they do in a cluster, through Iceberg's REST client to a real catalog.
+ * Gateways that commit as they do in a cluster: through Iceberg's REST client to a real catalog.
  * Tests can intercept the commits.
  */
 final class TestingRestWarehouse implements AutoCloseable {
@@ -82,7 +82,9 @@ final class TestingRestWarehouse implements AutoCloseable {
   }
 
   /**
-   * @param clientProperties of Iceberg's REST client
+   * Creates the warehouse.
+   *
+   * @param clientProperties properties of Iceberg's REST client
    */
   TestingRestWarehouse(Path root, StorageConfig storage, Map<String, String> clientProperties)
       throws IOException {

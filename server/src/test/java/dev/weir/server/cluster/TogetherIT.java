@@ -42,18 +42,19 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three people write one notebook at two web servers, run it on a worker and find it, and one of
- * the servers is killed.
+ * Three users edit one notebook through two web servers, run it on a worker and search for it,
+ * while one of the servers is killed.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @DisabledIfEnvironmentVariable(
     named = "WEIR_SKIP_BROWSER",
     matches = "1",
-    disabledReason = "there is no Chromium; ./weir test names it at its end")
+    disabledReason =
+        "Chromium is not installed; ./weir test reports the skipped test in its summary")
 class TogetherIT {
   private static final String ADMIN = "weir_test-admin";
 
-  /** Nobody loads files here. */
+  /** This test uploads no files. */
   private static final FileUploads NO_UPLOADS =
       new FileUploads() {
         @Override
@@ -68,8 +69,7 @@ class TogetherIT {
       };
 
   @Test
-  void shouldLetPeopleWriteRunAndFindANotebookWhileAServerIsKilled(@TempDir Path temp)
-      throws Exception {
+  void shouldEditRunAndSearchNotebookWhileServerIsKilled(@TempDir Path temp) throws Exception {
     try (TestingCluster cluster = new TestingCluster(temp.resolve("cluster"));
         ComputeNode compute = cluster.compute("one");
         QueryDoor gateway =
@@ -154,7 +154,7 @@ class TogetherIT {
         try (Stream<String> lines = Files.lines(out)) {
           lines.filter(line -> line.contains(" ms ")).forEach(System.out::println);
         }
-        // Its rows are in the bucket, in parts.
+        // The result's rows are stored in the bucket, in chunks.
         assertThat(cluster.store().list("jobs/", "", 10))
             .extracting(part -> part.key().replaceAll(".*/", ""))
             .containsExactly(

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** VACUUM deletes what failed writes left, and nothing else. */
+/** Tests that VACUUM deletes the files left by failed writes, and nothing else. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class VacuumIT {
@@ -126,7 +126,8 @@ class VacuumIT {
     long expired = table.snapshot("gone").snapshotId();
     table.manageSnapshots().removeBranch("gone").commit();
     table.expireSnapshots().expireSnapshotId(expired).cleanExpiredFiles(false).commit();
-    // Another table references a file in this folder, by the location of a moved data folder.
+    // Another table references a file in this directory through the location of a moved data
+    // directory.
     put(folder + "/data/borrowed.parquet");
     create("borrower")
         .newAppend()
@@ -193,7 +194,7 @@ class VacuumIT {
 
     gateway.rows("INSERT INTO expired VALUES (2)");
 
-    // A data file, its manifest and the manifest list
+    // The three files are a data file, its manifest and the manifest list
     assertThat(gateway.rows(vacuum)).startsWith("[[\"default.expired\",3,");
     assertThat(gateway.rows("FROM expired")).isEqualTo("[[2]]");
   }
@@ -242,7 +243,8 @@ class VacuumIT {
     Caller ada = new Caller("default", "ada", "Ada", List.of(), false);
     QueryRequest request = QueryRequest.of(ada, "VACUUM WAREHOUSE", Origin.of(Origin.Kind.REST));
 
-    assertThatThrownBy(() -> gateway.sql().run(request)).hasMessageContaining("for administrators");
+    assertThatThrownBy(() -> gateway.sql().run(request))
+        .hasMessageContaining("restricted to administrators");
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A web server in a process of its own, as in a pod. Closing it kills it. */
+/** A web server in a separate process, as in a pod. Closing it kills the process. */
 final class WebProcess implements AutoCloseable {
   static final String SECRET = "0123456789abcdef0123456789abcdef";
 
@@ -26,10 +26,10 @@ final class WebProcess implements AutoCloseable {
   }
 
   /**
-   * Starts one; {@link #awaitReady} says when it serves.
+   * Starts the server; use {@link #awaitReady} to wait until it is ready.
    *
-   * @param folder for its files
-   * @param variables beside those that every pod has
+   * @param folder directory for the server's files
+   * @param variables environment variables in addition to those that every pod has
    */
   static WebProcess start(Path folder, String adminToken, Map<String, String> variables)
       throws IOException {
@@ -79,11 +79,11 @@ final class WebProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** Returns when it serves. */
+  /** Waits until the server is ready. */
   void awaitReady() throws IOException, InterruptedException {
     while (!isReady()) {
       if (!process.isAlive()) {
-        throw new IOException("the web server ended: " + lastLines());
+        throw new IOException("the web server exited: " + lastLines());
       }
       Thread.sleep(100);
     }
@@ -99,7 +99,7 @@ final class WebProcess implements AutoCloseable {
     }
   }
 
-  /** The end of its log. */
+  /** Returns the last lines of the server's log. */
   String lastLines() throws IOException {
     List<String> lines = Files.readAllLines(log);
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));

@@ -1,2 +1,2 @@
-/** Parts of Weir as separate nodes over one bucket. */
+/** Tests of Weir's components running as separate nodes over one bucket. */
 package dev.weir.server.cluster;

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every relative link and picture of every Markdown page leads somewhere. */
+/** Checks that every relative link and image in the Markdown pages has an existing target. */
 class LinksTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(#[^)]*)?\\)");
 
   @Test
-  void shouldLeadSomewhere() throws IOException {
+  void shouldHaveNoBrokenLinks() throws IOException {
     Path root = repositoryRoot();
     List<String> broken = new ArrayList<>();
     for (Path page : pages(root)) {

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * {@code kubectl-weir} with the real CLI and a real server, laid out as in the release archive. A
- * script replaces kubectl, because a port-forward needs a pod: it reports the server's own port.
+ * Tests {@code kubectl-weir} with the real CLI and a real server, laid out as in the release
+ * archive. A port-forward needs a pod, so a script replaces kubectl and reports the server's own
+ * port.
  */
 @OnFlights
 class KubectlPluginIT {
@@ -134,7 +135,7 @@ class KubectlPluginIT {
   }
 
   private ProcessBuilder builder(String... arguments) {
-    // A build that runs in the background passes on an ignored SIGINT, which a shell cannot trap.
+    // A background build inherits an ignored SIGINT, which a shell cannot trap.
     List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
     command.add(home.resolve("kubectl-weir").toString());
     command.addAll(List.of(arguments));

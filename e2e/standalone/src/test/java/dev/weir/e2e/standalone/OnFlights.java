@@ -10,8 +10,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * A class that works on the Weir that {@link FlightsWeir} starts, in a process of its own: one
- * after the other, and beside the tests that do without it.
+ * Marks a test class that uses the separate Weir process started by {@link FlightsWeir}. Such
+ * classes run one at a time, concurrently with tests that do not use the process.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tools of others, as they are published: PyIceberg, ADBC and the Flight SQL JDBC driver. */
+/** Tests unmodified third-party clients: PyIceberg, ADBC and the Flight SQL JDBC driver. */
 @OnFlights
 class OutsideClientsIT {
   private static final Pattern BLOCK =
@@ -33,7 +33,7 @@ class OutsideClientsIT {
   }
 
   @Test
-  void shouldRunTheDocumentedLines() throws Exception {
+  void shouldRunDocumentedSnippets() throws Exception {
     List<String> outputs = new ArrayList<>();
     Matcher blocks = BLOCK.matcher(Files.readString(readme()));
     while (blocks.find()) {
@@ -53,7 +53,7 @@ class OutsideClientsIT {
   }
 
   @Test
-  void shouldServePyIcebergAndShowWhatItWrote() throws Exception {
+  void shouldServePyIcebergAndReadItsWrites() throws Exception {
     assertThat(runPython(resource("pyiceberg_session.py"))).endsWith("all steps passed\n");
 
     assertThat(weir.api().rows("SELECT id, title FROM outside.fruit ORDER BY id").toString())
@@ -73,8 +73,8 @@ class OutsideClientsIT {
   }
 
   @Test
-  @Tag("long") // it fetches and starts a Trino
-  void shouldShareTablesWithTrinoToo() throws Exception {
+  @Tag("long") // downloads and starts Trino
+  void shouldShareTablesWithTrino() throws Exception {
     try (TestingTrino trino = TestingTrino.start(weir, Files.createTempDirectory(temp, "trino"))) {
       String address = "import os\nos.environ[\"WEIR_TRINO\"] = \"" + trino.url() + "\"\n";
       assertThat(runPython(address + withFlight("shared_session.py")))
@@ -87,9 +87,11 @@ class OutsideClientsIT {
         .replace("os.environ[\"WEIR_FLIGHT\"]", "\"grpc://127.0.0.1:" + weir.flightPort() + "\"");
   }
 
-  /** As the README says: what the driver shifts has a way round it. */
+  /**
+   * Checks the README's workaround for the JDBC driver shifting timestamps by the JVM's time zone.
+   */
   @Test
-  void shouldKeepTimesOfJdbcInAnotherZone() throws Exception {
+  void shouldPreserveJdbcTimestampsInNonUtcZone() throws Exception {
     String lines =
         """
         String url = "jdbc:arrow-flight-sql://127.0.0.1:%d?useEncryption=false&token=";
@@ -122,7 +124,7 @@ class OutsideClientsIT {
     return succeed(List.of(python.toString(), write("client.py", code).toString()));
   }
 
-  /** The lines in a class of their own, in a JVM of its own with only the driver on its path. */
+  /** Runs the lines as a class in a separate JVM that has only the driver on its class path. */
   private static String runJava(String lines, String... options) throws Exception {
     Path source =
         write(

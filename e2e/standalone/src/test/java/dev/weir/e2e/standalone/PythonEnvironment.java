@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A Python virtual environment with pinned packages, kept outside of the clone under a hash of
- * them.
+ * A Python virtual environment with pinned packages, cached outside the repository under a hash of
+ * the requirements.
  */
 final class PythonEnvironment {
   private static final int SECONDS_MAX = 600;
 
   private PythonEnvironment() {}
 
-  /** The {@code python} of the environment, which is made when it is not there. */
+  /** Returns the environment's {@code python}, creating the environment if necessary. */
   static Path python(String requirements) throws Exception {
     byte[] digest =
         MessageDigest.getInstance("SHA-256").digest(requirements.getBytes(StandardCharsets.UTF_8));
@@ -41,10 +41,10 @@ final class PythonEnvironment {
     Process process = new ProcessBuilder(command).inheritIO().start();
     if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IOException(command + " took more than " + SECONDS_MAX + " s");
+      throw new IOException(command + " timed out after " + SECONDS_MAX + " s");
     }
     if (process.exitValue() != 0) {
-      throw new IOException(command + " ended with " + process.exitValue());
+      throw new IOException(command + " exited with code " + process.exitValue());
     }
   }
 }

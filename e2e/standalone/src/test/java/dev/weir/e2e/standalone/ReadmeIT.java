@@ -9,16 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Runs every command of the README's {@code sh} blocks, in order, as they are written. */
+/** Runs every command in the README's {@code sh} blocks verbatim and in order. */
 @OnFlights
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
   @Test
-  void shouldRunAsItIsWritten(RunningWeir weir) throws Exception {
+  void shouldRunReadmeCommandsVerbatim(RunningWeir weir) throws Exception {
     List<String> commands = commands();
     assertThat(commands).hasSizeGreaterThan(10);
-    // The first and the last are what has started the Weir of these tests and what will stop it.
+    // Skip the first and last commands, which the fixture itself runs to start and stop Weir.
     assertThat(commands.removeFirst())
         .isEqualTo("./weir up " + String.join(" ", FlightsWeir.APPLIED));
     assertThat(commands.removeLast()).isEqualTo("./weir down");

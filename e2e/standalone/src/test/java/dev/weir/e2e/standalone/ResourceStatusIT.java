@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Standalone mode reports the features that are off or not implemented. */
+/** Tests that standalone mode reports features that are disabled or not implemented. */
 @OnFlights
 class ResourceStatusIT {
   @Test
-  void shouldListTheComponentsThatAreOff(RunningWeir weir) {
+  void shouldListDisabledComponents(RunningWeir weir) {
     assertThat(weir.succeed("get", "warehouse").out()).contains("off: redis, search, mail");
     assertThat(weir.succeed("get", "warehouse", "local", "-o", "json").out())
         .contains("disabledComponents", "WEIR_MAIL_SERVER", "reports, alerts and failure notices");

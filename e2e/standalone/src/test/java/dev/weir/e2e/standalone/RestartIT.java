@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A packaged process is killed, or stopped in order, and started again on its data. */
+/** Tests restarting a packaged process on its data after a kill or a graceful shutdown. */
 @OnFlights
 @Timeout(600)
 class RestartIT {
@@ -37,20 +37,21 @@ class RestartIT {
   @TempDir Path temp;
 
   @Test
-  void shouldFindEverythingAfterAKillAndLoadEveryFileOnce(RunningWeir weir) throws Exception {
-    // Given a process that is killed when some of the files of a Table are loaded
+  void shouldRecoverAfterKillAndLoadEachFileOnce(RunningWeir weir) throws Exception {
+    // Given a process that is killed after loading some of a Table's files
     Path table = writeTableOfParts();
     CompletableFuture<Outcome> apply =
         CompletableFuture.supplyAsync(() -> weir.run("apply", "-f", table.toString()));
     TestingApi api = weir.api();
     while (TestingApi.json(api.get("/api/v1/catalog/default/parts")).path("rows").asLong() == 0) {
-      assertThat(apply).as("loads while it is watched").isNotDone();
+      assertThat(apply).as("the apply is still running while the load is polled").isNotDone();
       Thread.sleep(10);
     }
     weir.killHard();
     apply.get();
 
-    // And that could not even say so, as when the kill comes between the commit and the status
+    // And a status that does not record the loads, as if the kill came between the commit and the
+    // status update
     Path stored = weir.data().resolve("resources/Table.default.parts.json");
     JsonNode resource = new ObjectMapper().readTree(stored.toFile());
     ObjectNode status = (ObjectNode) resource.at("/document/status");
@@ -115,8 +116,8 @@ class RestartIT {
   }
 
   @Test
-  void shouldStopWithoutCuttingAnybodyOffAndStartWhereItWas(RunningWeir weir) throws Exception {
-    // Given a query that is answered
+  void shouldShutDownGracefullyAndRestartWithItsState(RunningWeir weir) throws Exception {
+    // Given a finished query
     TestingApi api = weir.api();
     String query = api.succeed("SELECT 'before' AS word").path("id").asText();
     assertThat(api.get("/api/v1/queries/" + query + "/rows").body()).contains("[[\"before\"]]");
@@ -144,7 +145,7 @@ class RestartIT {
   private static void stopWhileOthersAreThere(RunningWeir weir) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient();
         Socket request = new Socket("127.0.0.1", weir.process().httpPort())) {
-      // Given a live socket, and a request of which the half is sent
+      // Given an open WebSocket and a half-sent request
       Listener listener = new Listener();
       WebSocket socket =
           client
@@ -169,7 +170,7 @@ class RestartIT {
       // When
       CompletableFuture<Outcome> down = CompletableFuture.supplyAsync(() -> weir.run("down"));
 
-      // Then the client of the socket is told, and the other one may go on
+      // Then the WebSocket client is notified, and the request may complete
       assertThat(listener.closed.get()).isEqualTo(GOING_AWAY);
       assertThat(socket.isInputClosed()).isTrue();
       out.write("}".getBytes(StandardCharsets.US_ASCII));
@@ -180,7 +181,10 @@ class RestartIT {
     }
   }
 
-  /** The history outlives the process; results do not, and say so. */
+  /**
+   * Asserts that a query remains in the history after a restart, while its result is reported as
+   * expired.
+   */
   private static void assertKnownWithoutItsRows(TestingApi api, String id) {
     JsonNode status = TestingApi.json(api.get("/api/v1/queries/" + id));
     assertThat(status.path("state").asText()).isEqualTo("SUCCEEDED");

@@ -16,25 +16,25 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the launcher of this very clone on a data folder and a port of its own, as a person would.
- * Closing it stops what it started.
+ * Runs this checkout's launcher with its own data directory and port, as a user would. Closing it
+ * stops any process that it started.
  */
 final class RunningWeir implements AutoCloseable {
   private static final int COMMAND_SECONDS_MAX = 900;
 
-  /** What a command printed, and how it ended. */
+  /** The output and exit code of a command. */
   record Outcome(int exitCode, String out, String err) {}
 
   private final Path root = repositoryRoot();
   private final Path data;
   private final int port = TestingPorts.findFreeForWeir();
 
-  /** It makes no start-up cache, but uses one that exists. */
+  /** Creates the fixture. It uses an existing startup cache but does not create one. */
   RunningWeir(Path data) {
     this.data = data;
   }
 
-  /** The repository's root, from whichever module the tests run in. */
+  /** Returns the repository root, regardless of the module in which the tests run. */
   static Path repositoryRoot() {
     Path folder = Path.of("").toAbsolutePath();
     while (!Files.exists(folder.resolve("weir"))) {
@@ -59,7 +59,7 @@ final class RunningWeir implements AutoCloseable {
     return DataFolder.at(data).adminToken().orElseThrow();
   }
 
-  /** Its REST API, as the administrator uses it. */
+  /** Returns a REST client authenticated as the administrator. */
   TestingApi api() {
     return new TestingApi(URI.create(url()), token());
   }
@@ -68,7 +68,7 @@ final class RunningWeir implements AutoCloseable {
     return ProcessRecord.read(DataFolder.at(data)).orElseThrow();
   }
 
-  /** Starts it in the background and waits until it and what it applies are ready. */
+  /** Starts Weir in the background and waits until it and the applied resources are ready. */
   Outcome up(String... args) {
     List<String> all = new ArrayList<>(List.of("up", "--detach"));
     all.addAll(Arrays.asList(args));
@@ -93,7 +93,7 @@ final class RunningWeir implements AutoCloseable {
     return execute(command);
   }
 
-  /** Runs any program with the environment in which {@code ./weir} finds this process. */
+  /** Runs an arbitrary executable in the environment that points {@code ./weir} at this process. */
   Outcome execute(List<String> command) {
     try {
       Path out = Files.createTempFile("weir-out", ".txt");
@@ -127,7 +127,7 @@ final class RunningWeir implements AutoCloseable {
     }
   }
 
-  /** Kills the process as a power cut would, and waits until it is gone. */
+  /** Kills the process without warning, as a power failure would, and waits for it to exit. */
   void killHard() {
     ProcessHandle process = ProcessHandle.of(process().pid()).orElseThrow();
     process.destroyForcibly();

@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./weir sql} against a real process: every statement of the SQL reference, and scripts. */
+/**
+ * Tests {@code ./weir sql} against a real process, with scripts and every statement of the SQL
+ * reference.
+ */
 @OnFlights
 class SqlReferenceIT {
   private static final Pattern BLOCK = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
@@ -20,7 +23,7 @@ class SqlReferenceIT {
   @TempDir static Path temp;
 
   @Test
-  void shouldRunTheReferenceAsItIsWritten(RunningWeir weir) throws Exception {
+  void shouldRunSqlReferenceVerbatim(RunningWeir weir) throws Exception {
     Path page = RunningWeir.repositoryRoot().resolve("docs/reference/sql.md");
     String statements =
         BLOCK

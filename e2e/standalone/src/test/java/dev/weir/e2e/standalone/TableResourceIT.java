@@ -16,12 +16,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Table in a real process: loaded from its store, and changed afterwards. */
+/**
+ * Tests loading a Table resource from the object store, and changing it afterwards, in a real
+ * process.
+ */
 @OnFlights
 class TableResourceIT {
   @TempDir Path folder;
 
-  /** A Table that failed would make the next {@code ./weir apply} of another test fail. */
+  /**
+   * Removes the Table, because a failed Table would make the next test's {@code ./weir apply} fail.
+   */
   @AfterEach
   void forget(RunningWeir weir) {
     weir.succeed("delete", "table", "parts");
@@ -29,7 +34,7 @@ class TableResourceIT {
   }
 
   @Test
-  void shouldLoadAnObjectOfTheStoreAndNoOther(RunningWeir weir) throws Exception {
+  void shouldLoadObjectOnlyIfChecksumMatches(RunningWeir weir) throws Exception {
     // Given
     byte[] people = "Ada;London\nGrace;New York\n".getBytes(StandardCharsets.UTF_8);
     Path incoming =
@@ -51,7 +56,7 @@ class TableResourceIT {
               sha256: %s
         """;
 
-    // When it is another one than the Table means
+    // When the object's checksum differs from the Table's
     Path file = writeTable(fields.formatted("0".repeat(64)));
     Outcome refused = weir.run("apply", "-f", file.toString());
 
@@ -60,7 +65,7 @@ class TableResourceIT {
     assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
         .contains("LoadFailed", "its SHA-256 is " + sum);
 
-    // When it is the one
+    // When the checksum matches
     writeTable(fields.formatted(sum));
     weir.succeed("apply", "-f", file.toString());
 
@@ -99,7 +104,7 @@ class TableResourceIT {
   }
 
   @Test
-  void shouldSetWhatMayChangeAndRefuseWhatMayNot(RunningWeir weir) throws Exception {
+  void shouldApplyMutableFieldsAndRejectImmutableOnes(RunningWeir weir) throws Exception {
     // Given
     String fields =
         """
@@ -113,7 +118,7 @@ class TableResourceIT {
     weir.api().succeed("INSERT INTO parts VALUES (1, 10)");
     assertThat(catalog(weir).at("/properties/weir.row-group-rows").asText()).isEqualTo("122880");
 
-    // When what may change changes
+    // When mutable fields change
     writeTable(
         fields.replace("doc: old", "doc: new")
             + """
@@ -124,7 +129,7 @@ class TableResourceIT {
             """);
     weir.succeed("apply", "-f", file.toString());
 
-    // Then the table has it, and applying it again changes nothing
+    // Then the table is updated, and applying the resource again changes nothing
     JsonNode changed = catalog(weir);
     JsonNode properties = changed.path("properties");
     assertThat(properties.path("write.target-file-size-bytes").asText()).isEqualTo("20000000");
@@ -135,7 +140,7 @@ class TableResourceIT {
     assertThat(changed.path("doc").asText()).isEqualTo("Parts of it.");
     assertThat(changed.at("/columns/1/doc").asText()).isEqualTo("new");
     assertThat(changed.path("rows").asLong()).isEqualTo(1);
-    // And people may only describe what the resource does not
+    // And users may edit only the descriptions that the resource does not set
     assertThat(changed.path("docManaged").asBoolean()).isTrue();
     assertThat(changed.path("columns").findValuesAsText("docManaged"))
         .containsExactly("false", "true");
@@ -143,7 +148,7 @@ class TableResourceIT {
     assertThat(catalog(weir).path("updatedEpochMillis"))
         .isEqualTo(changed.path("updatedEpochMillis"));
 
-    // When what may not change changes
+    // When an immutable field changes
     for (String wrong :
         new String[] {
           fields.replace("primaryKey: [id]", "primaryKey: [n]"),
@@ -154,7 +159,7 @@ class TableResourceIT {
       writeTable(wrong);
       Outcome refused = weir.run("apply", "-f", file.toString());
 
-      // Then it says so, with a code, and the table stays
+      // Then the change is rejected with an error code, and the table is unchanged
       assertThat(refused.exitCode()).as(wrong + refused).isEqualTo(1);
       assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
           .as(wrong)

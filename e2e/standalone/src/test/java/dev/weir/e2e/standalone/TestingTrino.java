@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A Trino server of one process that has Weir's catalog as its catalog {@code weir}. Its archive of
- * 800 MB comes from Maven's repository once, and stays unpacked outside of the clone.
+ * A single-process Trino server with Weir's catalog mounted as {@code weir}. The 800 MB archive is
+ * downloaded from the Maven repository once and cached, unpacked, outside the repository.
  */
 final class TestingTrino implements AutoCloseable {
   private static final String VERSION = "476";
@@ -48,7 +48,8 @@ final class TestingTrino implements AutoCloseable {
         "iceberg.rest-catalog.uri=" + weir.url() + "/iceberg",
         "iceberg.rest-catalog.security=OAUTH2",
         "iceberg.rest-catalog.oauth2.token=" + weir.token(),
-        "fs.hadoop.enabled=true"); // for tables in a folder; buckets need fs.native-s3.enabled
+        "fs.hadoop.enabled=true"); // for tables in a local directory; buckets need
+                                   // fs.native-s3.enabled
     Path log = folder.resolve("log.txt");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -91,7 +92,7 @@ final class TestingTrino implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
     while (!Files.readString(log).contains("SERVER STARTED")) {
       assertThat(process.isAlive() && System.nanoTime() < end)
-          .as("Trino starts; it says%n%s", Files.readString(log))
+          .as("Trino is alive and starts in time; its log:%n%s", Files.readString(log))
           .isTrue();
       Thread.sleep(200);
     }
@@ -105,7 +106,7 @@ final class TestingTrino implements AutoCloseable {
     Files.write(file, List.of(lines));
   }
 
-  /** The folder of the program, with its plugin for Iceberg and no other. */
+  /** Returns the Trino installation directory, which has only the Iceberg plugin. */
   private static Path program(RunningWeir weir) throws IOException {
     String name = "trino-server-" + VERSION;
     Path program = NpmFiles.defaultCache().resolveSibling(name);
@@ -118,7 +119,8 @@ final class TestingTrino implements AutoCloseable {
           "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
           "-Dartifact=io.trino:trino-server:" + VERSION + ":tar.gz",
           "-DoutputDirectory=" + work);
-      // The plugin has hard links to files of others, so that all are unpacked first.
+      // Unpack everything first, because the Iceberg plugin has hard links to files of other
+      // plugins.
       run(weir, "tar", "-xzf", work.resolve(name + ".tar.gz").toString(), "-C", work.toString());
       try (Stream<Path> plugins = Files.list(work.resolve(name).resolve("plugin"))) {
         for (Path plugin : plugins.filter(each -> !each.endsWith("iceberg")).toList()) {

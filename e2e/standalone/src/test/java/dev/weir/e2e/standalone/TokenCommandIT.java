@@ -7,15 +7,15 @@ import dev.weir.e2e.standalone.RunningWeir.Outcome;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 
-/** {@code ./weir token} against a real process. */
+/** Tests {@code ./weir token} against a real process. */
 @OnFlights
 class TokenCommandIT {
   @Test
-  void shouldPrintTheAdministratorsTokenOrMakeOneForAUser(RunningWeir weir) {
-    // The administrator's is the one of the folder
+  void shouldPrintAdminTokenOrCreateUserToken(RunningWeir weir) {
+    // The administrator's token is the one stored in the data directory
     assertThat(weir.succeed("token").out()).isEqualTo(weir.token() + "\n");
 
-    // A user's is printed alone, so that a script can read it, and is that user's
+    // A user's token is printed alone, so that a script can read it, and authenticates as that user
     weir.api().succeed("CREATE USER toni");
     Outcome made = weir.succeed("token", "--user", "toni", "--expires", "2h");
     assertThat(made.out()).startsWith("weir_").hasLineCount(1).isNotEqualTo(weir.token() + "\n");
@@ -23,7 +23,7 @@ class TokenCommandIT {
     TestingApi toni = new TestingApi(URI.create(weir.url()), made.out().strip());
     assertThat(toni.get("/api/v1/session").body()).contains("\"principal\":\"toni\"");
 
-    // What is wrong is said, with what to do
+    // An error states its cause and the next step
     Outcome nobody = weir.run("token", "--user", "nobody");
     assertThat(nobody.exitCode()).isEqualTo(1);
     assertThat(nobody.err()).contains("RESOURCE_NOT_FOUND", "'nobody'", "CREATE USER");

@@ -1,2 +1,2 @@
-/** Weir as its users meet it: the launcher, the command line, the doors, started for real. */
+/** Acceptance tests of the launcher, the CLI and the APIs of a real Weir process. */
 package dev.weir.e2e.standalone;

@@ -9,10 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Holds the list of functions against the engine: an upgrade is a decision about each new one. */
+/**
+ * Checks the function policy against DuckDB's catalog, so that an upgrade forces a decision about
+ * each new function.
+ */
 class FunctionPolicyIT {
   @Test
-  void shouldKnowEveryFunctionOfTheEngine() throws Exception {
+  void shouldClassifyEveryDuckDbFunction() throws Exception {
     FunctionPolicy policy = FunctionPolicy.standard();
     List<String> undecided = new ArrayList<>();
     try (var duck = DriverManager.getConnection("jdbc:duckdb:");
@@ -34,7 +37,7 @@ class FunctionPolicyIT {
   }
 
   @Test
-  void shouldNotAllowAnythingThatReadsFilesOrSettings() {
+  void shouldDenyFunctionsThatReadFilesOrSettings() {
     FunctionPolicy policy = FunctionPolicy.standard();
     assertThat(policy.tables())
         .noneMatch(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Columns that are called like words of SQL. */
+/** Tests columns whose names are reserved words. */
 class ReservedWordsIT {
   @TempDir static Path folder;
   private static TestingEngine engine;
@@ -35,7 +35,7 @@ class ReservedWordsIT {
   }
 
   @Test
-  void shouldKnowTheWordsOfTheEngine() throws Exception {
+  void shouldMatchDuckDbReservedWords() throws Exception {
     List<String> different = new ArrayList<>();
     try (Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
       for (String word : words(duck)) {
@@ -70,7 +70,7 @@ class ReservedWordsIT {
   }
 
   @Test
-  void shouldTakeAtForAColumnWhereItIsNoTimeTravel() {
+  void shouldAcceptAtAsColumnNameOutsideTimeTravel() {
     String table = "(SELECT 1 AS \"at\", TIMESTAMP '2026-01-01 12:00:00' AS t)";
     assertThat(engine.rows("SELECT at FROM " + table + " WHERE at < 2 ORDER BY at")).contains("1");
     assertThat(
@@ -80,7 +80,7 @@ class ReservedWordsIT {
   }
 
   @Test
-  void shouldSayWhichNamesNeedQuotes() {
+  void shouldHintWhichNamesNeedQuotes() {
     assertHint("SELECT order FROM t", "\"order\".");
     assertHint("SELECT from, to FROM mails", "\"from\", \"to\".");
     assertHint("SELECT a FROM t WHERE desc = 'x'", "\"desc\".");

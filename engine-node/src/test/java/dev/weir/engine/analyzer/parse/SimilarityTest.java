@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class SimilarityTest {
 
   @Test
-  void shouldFindASlip() {
+  void shouldSuggestNameForTypo() {
     assertThat(Similarity.nearest("custmer", List.of("id", "customer"))).isEqualTo("customer");
     assertThat(Similarity.nearest("default.ordres", List.of("default.orders", "sales.orders")))
         .isEqualTo("default.orders");
@@ -16,7 +16,7 @@ class SimilarityTest {
   }
 
   @Test
-  void shouldNotGuessWhatAShortNameMeans() {
+  void shouldNotSuggestForShortNames() {
     assertThat(Similarity.nearest("x", List.of("y", "id", "ab"))).isNull();
     assertThat(Similarity.nearest("ab", List.of("ac", "b"))).isNull();
     assertThat(Similarity.nearest("default.u", List.of("default.t", "default.ut"))).isNull();

@@ -22,7 +22,7 @@ class RequestBodiesTest {
   private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
 
   @Test
-  void shouldReadEverythingThatAQueryMayCarry() throws Exception {
+  void shouldParseAllQueryFields() throws Exception {
     // When
     QueryRequest request =
         submit(
@@ -59,7 +59,7 @@ class RequestBodiesTest {
         "{\"sql\":\"SELECT 1\",\"asOf\":\"yesterday\"}",
         "{\"sql\":\"SELECT 1\",\"origin\":\"DASHBOARD\"}",
       })
-  void shouldRefuseWhatIsMalformed(String body) {
+  void shouldRejectMalformedBody(String body) {
     // When / Then
     assertThatThrownBy(() -> submit(body))
         .isInstanceOfSatisfying(
@@ -71,7 +71,7 @@ class RequestBodiesTest {
   }
 
   @Test
-  void shouldSayWhereJsonBreaks() {
+  void shouldReportPositionOfJsonError() {
     // When / Then
     assertThatThrownBy(() -> submit("{\"sql\":\n  oops}"))
         .isInstanceOf(WeirException.class)
@@ -79,8 +79,8 @@ class RequestBodiesTest {
   }
 
   @Test
-  void shouldRefuseABodyWithoutEnd() {
-    // Given 33 MB
+  void shouldRejectOversizedBody() {
+    // Given a 33 MB body
     byte[] huge = new byte[33 << 20];
 
     // When / Then

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The real queue of a cluster, as the operator and KEDA hear of it. */
+/** Tests how a cluster's real admission queue is reported to the operator and to KEDA. */
 @Timeout(60)
 class ScalingDoorsIT {
   private final AtomicInteger nodes = new AtomicInteger(1);
@@ -97,7 +97,7 @@ class ScalingDoorsIT {
         .build();
   }
 
-  /** The first report that says so many; what was before is skipped. */
+  /** Skips reports until one has the given numbers of running and queued queries. */
   private static ClusterDemand await(Iterator<DemandReport> reports, int running, int queued) {
     while (reports.hasNext()) {
       ClusterDemand demand = reports.next().getClusters(0);
@@ -105,11 +105,11 @@ class ScalingDoorsIT {
         return demand;
       }
     }
-    throw new AssertionError("the stream has ended");
+    throw new AssertionError("the stream ended before the expected report");
   }
 
   @Test
-  void shouldTellTheOperatorWhatIsAskedAtOnceAndWhenItChanges() throws Exception {
+  void shouldReportDemandToOperatorImmediatelyAndOnChange() throws Exception {
     Iterator<DemandReport> reports =
         DemandServiceGrpc.newBlockingStub(operator)
             .withDeadlineAfter(30, TimeUnit.SECONDS)
@@ -126,17 +126,17 @@ class ScalingDoorsIT {
     Thread third = Thread.ofVirtual().start(this::enterAndLeave);
     assertThat(await(reports, 2, 1).getHeld()).isZero();
 
-    // When the nodes are gone what waits is held
+    // When there are no nodes, queued queries are held
     nodes.set(0);
     assertThat(await(reports, 2, 1).getHeld()).isEqualTo(1);
 
-    // When they are back everybody is served
+    // When a node returns, all queries are admitted
     nodes.set(1);
     one.close();
     third.join();
     other.close();
     await(reports, 0, 0);
-    // It repeats itself, so that silence means that it is gone.
+    // Reports repeat, so that silence indicates that the gateway is gone.
     assertThat(reports.next().getClusters(0).getIdleMillis()).isGreaterThan(1_000);
   }
 
@@ -149,7 +149,7 @@ class ScalingDoorsIT {
   }
 
   @Test
-  void shouldAnswerKeda() throws Exception {
+  void shouldServeKedaMetrics() throws Exception {
     ScaledObjectRef trigger = trigger(Map.of("cluster", "small", "targetConcurrentQueries", "3"));
     assertThat(scaler().isActive(trigger).getResult()).isFalse();
     assertThat(scaler().getMetricSpec(trigger).getMetricSpecsList())
@@ -187,8 +187,8 @@ class ScalingDoorsIT {
   }
 
   @Test
-  void shouldTellKedaWhatIsAskedAtOtherGateways() throws Exception {
-    // Given a gateway that nobody asks for anything, and one that is gone
+  void shouldIncludeOtherGatewaysInKedaMetrics() throws Exception {
+    // Given an idle gateway and an unreachable gateway
     ScalerDoor idle =
         ScalerDoor.open(
             new MetaConfig.Listen("127.0.0.1", 0),
@@ -220,7 +220,7 @@ class ScalingDoorsIT {
   }
 
   @Test
-  void shouldSayWhatATriggerLacks() {
+  void shouldRejectInvalidTriggerMetadata() {
     StatusRuntimeException missing =
         catchThrowableOfType(
             StatusRuntimeException.class, () -> scaler().isActive(trigger(Map.of())));
@@ -236,14 +236,14 @@ class ScalingDoorsIT {
                           trigger(Map.of("cluster", "small", "targetConcurrentQueries", target))));
       assertThat(wrong.getStatus().getDescription()).as(target).contains("from 1 to 1000");
     }
-    // One that nobody has asked for yet is only idle.
+    // A cluster that has never been requested is reported as idle, not as an error.
     assertThat(scaler().isActive(trigger(Map.of("cluster", "other"))).getResult()).isFalse();
   }
 
   private static final class NoRunner implements StatementRunner {
     @Override
     public void run(StatementTask task, Watcher watcher, BatchSink sink) {
-      throw new AssertionError("it runs nothing");
+      throw new AssertionError("this test must not run queries");
     }
 
     @Override
