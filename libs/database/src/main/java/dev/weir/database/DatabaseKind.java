@@ -5,9 +5,12 @@ import dev.weir.contracts.error.WeirException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A database that can hold the metadata, told by its JDBC URL, and where its SQL differs. */
+/**
+ * The supported metadata database products, detected from the JDBC URL, and their SQL dialect
+ * differences.
+ */
 public enum DatabaseKind {
-  /** On disk, for one process at a time. */
+  /** Embedded and file-based; only one process can open it at a time. */
   H2("jdbc:h2:", "org.h2.Driver", "CLOB", "BLOB"),
   POSTGRESQL("jdbc:postgresql:", "org.postgresql.Driver", "TEXT", "BYTEA");
 
@@ -24,9 +27,10 @@ public enum DatabaseKind {
   }
 
   /**
-   * The driver, by its own class: what DriverManager finds depends on who asked it first.
+   * Loads the driver class explicitly, because the drivers that DriverManager sees depend on the
+   * class loader of its first caller.
    *
-   * @throws WeirException INVALID_CONFIGURATION when it is not on the class path
+   * @throws WeirException INVALID_CONFIGURATION if the driver is not on the class path
    */
   Class<?> driver() {
     try {
@@ -35,38 +39,42 @@ public enum DatabaseKind {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The metadata database cannot be used: its driver " + driver + " is not installed.",
-          "Put the driver's jar on the class path.",
+          "Add the driver's JAR file to the class path.",
           e);
     }
   }
 
   /**
-   * Properties of the driver with which a server has to prove itself by one of these authorities.
+   * Returns the driver properties that verify the server's certificate against the CAs in a file.
    *
-   * @throws WeirException INVALID_CONFIGURATION where Weir does not know how
+   * @throws WeirException INVALID_CONFIGURATION for any database other than PostgreSQL
    */
   Map<String, String> believing(Path authorities) {
     if (this != POSTGRESQL) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "The metadata database cannot be used: an authority of its own is for PostgreSQL only.",
-          "Take ca.crt out of its Secret, and say in its URL whom the driver believes.");
+          "The metadata database cannot be used: a custom CA is supported only for "
+              + "PostgreSQL.",
+          "Remove ca.crt from the database's Secret, and configure TLS trust in the "
+              + "JDBC URL.");
     }
     return Map.of("sslmode", "verify-full", "sslrootcert", authorities.toString());
   }
 
-  /** The column type for text without a limit. */
+  /** Returns the column type for strings of unlimited length. */
   String textType() {
     return textType;
   }
 
-  /** The column type for bytes without a limit. */
+  /** Returns the column type for binary data of unlimited length. */
   String bytesType() {
     return bytesType;
   }
 
   /**
-   * @throws WeirException INVALID_CONFIGURATION for a database of no known kind
+   * Returns the product that a JDBC URL refers to.
+   *
+   * @throws WeirException INVALID_CONFIGURATION if the product is not supported
    */
   static DatabaseKind of(String url) {
     for (DatabaseKind kind : values()) {
@@ -76,8 +84,8 @@ public enum DatabaseKind {
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        "The metadata database cannot be used: its URL is neither that of a PostgreSQL nor of H2.",
-        "Use jdbc:postgresql://host:5432/database. Tables of other databases are read over a"
-            + " Connection.");
+        "The metadata database cannot be used: its URL is not a PostgreSQL or H2 JDBC " + "URL.",
+        "Use jdbc:postgresql://host:5432/database. To query tables in other databases, "
+            + "create a Connection.");
   }
 }

@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which tables and views are made of which. Thread-safe. */
+/** Stores table lineage: which tables and views are derived from which. Thread-safe. */
 public final class DerivationRepository {
-  /** So many of a tenant are kept, and a few more between two sweeps. */
+  /** Maximum number of lineage edges per tenant. It can be exceeded slightly between sweeps. */
   static final int DERIVATIONS_MAX = 50_000;
 
   private static final int NAME_MAX = 600;
@@ -39,12 +39,16 @@ public final class DerivationRepository {
     this.database = database;
   }
 
-  /** What the tables of those names are made of; at most {@code limit}, the newest first. */
+  /**
+   * Lists the upstream lineage edges of the given tables, newest first and at most {@code limit}.
+   */
   public List<StoredDerivation> listSources(String tenant, Collection<String> targets, int limit) {
     return list(tenant, "target", targets, limit);
   }
 
-  /** What is made of the tables of those names; at most {@code limit}, the newest first. */
+  /**
+   * Lists the downstream lineage edges of the given tables, newest first and at most {@code limit}.
+   */
   public List<StoredDerivation> listTargets(String tenant, Collection<String> sources, int limit) {
     return list(tenant, "source", sources, limit);
   }
@@ -85,7 +89,7 @@ public final class DerivationRepository {
         row.getLong(6));
   }
 
-  /** Keeps what a statement has made, and what it has found views to be made of. */
+  /** Records the lineage of the tables that a statement wrote and of the views that it read. */
   static void keep(Connection connection, TableUse use) throws SQLException {
     for (Derivation made : use.made()) {
       keepMade(connection, use, made);
@@ -123,7 +127,10 @@ public final class DerivationRepository {
     }
   }
 
-  /** The old name keeps what is made of it: another table may take it, as when one is exchanged. */
+  /**
+   * Moves lineage to the new name. The old name also keeps its downstream edges, because another
+   * table may take over the name, as in a table swap.
+   */
   private static void rename(Connection connection, String tenant, String from, String to)
       throws SQLException {
     for (StoredDerivation each :
@@ -176,7 +183,7 @@ public final class DerivationRepository {
     return known.equals(found);
   }
 
-  /** Adds to the columns that earlier statements took from the same table. */
+  /** Upserts an edge, merging its column lineage with that of earlier statements. */
   private static void put(Connection connection, String tenant, StoredDerivation made)
       throws SQLException {
     if (made.target().length() > NAME_MAX || made.source().length() > NAME_MAX) {
@@ -204,7 +211,7 @@ public final class DerivationRepository {
         id);
   }
 
-  /** Both; what is not known of one is not known of both. */
+  /** Returns the union of two column mappings, or null (unknown) if either is unknown. */
   private static @Nullable Map<String, List<String>> merge(
       @Nullable Map<String, List<String>> first, @Nullable Map<String, List<String>> second) {
     if (first == null || second == null) {
@@ -225,7 +232,7 @@ public final class DerivationRepository {
     try {
       return JSON.writeValueAsString(columns);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("names cannot be written", e);
+      throw new IllegalStateException("cannot serialize column lineage as JSON", e);
     }
   }
 
@@ -235,7 +242,7 @@ public final class DerivationRepository {
           ? null
           : JSON.readValue(columns, new TypeReference<TreeMap<String, List<String>>>() {});
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the columns of a derivation are not JSON", e);
+      throw new IllegalStateException("the stored column lineage is not valid JSON", e);
     }
   }
 }

@@ -3,15 +3,15 @@ package dev.weir.database;
 import java.util.List;
 
 /**
- * The right to see one dashboard in the frame of other sites until it ends.
+ * A token that allows other sites to embed one dashboard in an iframe until it expires.
  *
- * @param hash SHA-256 of the token, hexadecimal
- * @param tenant of the dashboard
- * @param slug of the dashboard
- * @param role the id of the role whose rows are shown
- * @param sites that may show it, {@code https://intranet.example}
- * @param madeBy the id of the user who created it
- * @param expiresEpochMillis when it ends
+ * @param hash SHA-256 of the token, in hexadecimal
+ * @param tenant the dashboard's tenant
+ * @param slug the dashboard's slug
+ * @param role ID of the role whose permissions apply
+ * @param sites the origins that may embed the dashboard, such as {@code https://intranet.example}
+ * @param madeBy ID of the user who created the token
+ * @param expiresEpochMillis expiry time
  */
 public record GuestToken(
     String hash,

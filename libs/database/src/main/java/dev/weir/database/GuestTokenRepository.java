@@ -3,7 +3,7 @@ package dev.weir.database;
 import java.util.List;
 import java.util.Optional;
 
-/** Tokens with which other sites show a dashboard. Thread-safe. */
+/** Stores the guest tokens with which other sites embed dashboards. Thread-safe. */
 public final class GuestTokenRepository {
   private final MetadataDatabase database;
 
@@ -12,10 +12,10 @@ public final class GuestTokenRepository {
   }
 
   /**
-   * Keeps a token, and forgets those that have ended.
+   * Stores a token and deletes expired tokens.
    *
-   * @param max tokens that a dashboard may have at a time
-   * @return false when it has so many: nothing was kept
+   * @param max maximum number of tokens per dashboard
+   * @return false if the dashboard is at that limit; the token is not stored in that case
    */
   public boolean insert(GuestToken token, long now, int max) {
     return database.transact(
@@ -46,12 +46,12 @@ public final class GuestTokenRepository {
         });
   }
 
-  /** The token of that hash, unless it has expired. */
+  /** Returns the token with this hash, unless it has expired. */
   public Optional<GuestToken> find(String hash, long now) {
     return select("token_hash = ? AND expires_at > ?", hash, now).stream().findFirst();
   }
 
-  /** The unexpired tokens of a dashboard, the last to expire first. */
+  /** Lists the unexpired tokens of a dashboard, latest expiry first. */
   public List<GuestToken> list(String tenant, String slug, long now) {
     return select(
         "tenant = ? AND slug = ? AND expires_at > ? ORDER BY expires_at DESC", tenant, slug, now);
@@ -77,7 +77,7 @@ public final class GuestTokenRepository {
                 values));
   }
 
-  /** Revokes one token of a dashboard; returns whether it existed. */
+  /** Revokes one token of a dashboard and returns whether it existed. */
   public boolean delete(String tenant, String slug, String hash) {
     return database.transact(
             connection ->
@@ -90,7 +90,7 @@ public final class GuestTokenRepository {
         > 0;
   }
 
-  /** Ends every token of a dashboard; how many there were. */
+  /** Revokes all tokens of a dashboard and returns their number. */
   public int deleteAll(String tenant, String slug) {
     return database.transact(
         connection ->

@@ -5,9 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Favourites and visits of principals. Thread-safe. */
+/** Stores users' favorites and recent visits. Thread-safe. */
 public final class MarkRepository {
-  /** A principal keeps so many visits; older ones are forgotten. */
+  /** Maximum number of visits per user. Older visits are deleted. */
   public static final int VISITS_MAX = 200;
 
   private static final String BY_KEY =
@@ -19,7 +19,7 @@ public final class MarkRepository {
     this.database = database;
   }
 
-  /** Stars an object; nothing changes when it is starred already. */
+  /** Stars an object. Starring it again only updates the timestamp. */
   public void addFavourite(Caller caller, ContentKind kind, String slug, long now) {
     database.put(
         "UPDATE favourite SET starred_at = ?" + BY_KEY,
@@ -31,7 +31,7 @@ public final class MarkRepository {
         slug);
   }
 
-  /** Takes a star away, when there is one. */
+  /** Removes the star from an object, if it has one. */
   public void removeFavourite(Caller caller, ContentKind kind, String slug) {
     database.transact(
         connection ->
@@ -44,7 +44,7 @@ public final class MarkRepository {
                 slug));
   }
 
-  /** What the caller starred, in no order. */
+  /** Lists the objects that the caller starred, in no particular order. */
   public List<MarkedContent> listFavourites(Caller caller) {
     return database.transact(
         connection ->
@@ -54,7 +54,7 @@ public final class MarkRepository {
                 caller));
   }
 
-  /** Notes that the caller opened an object. */
+  /** Records that the caller opened an object. */
   public void visit(Caller caller, ContentKind kind, String slug, long now) {
     database.put(
         "UPDATE visit SET visited_at = ?" + BY_KEY,
@@ -67,7 +67,7 @@ public final class MarkRepository {
     database.transact(connection -> forgetOldVisits(connection, caller));
   }
 
-  /** What the caller opened, newest first. */
+  /** Lists the objects that the caller opened, most recent first. */
   public List<MarkedContent> listVisits(Caller caller) {
     return database.transact(connection -> visits(connection, caller));
   }

@@ -1,10 +1,10 @@
 package dev.weir.database;
 
 /**
- * An object that a principal starred or visited.
+ * An object that a user starred or visited.
  *
- * @param kind what it is
- * @param slug its name in paths
- * @param epochMillis when
+ * @param kind the kind of object
+ * @param slug the object's name in URL paths
+ * @param epochMillis when it was starred or last visited
  */
 public record MarkedContent(ContentKind kind, String slug, long epochMillis) {}

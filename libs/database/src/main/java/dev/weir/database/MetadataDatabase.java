@@ -21,8 +21,9 @@ import org.flywaydb.core.api.FlywayException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata database, brought to the newest schema when it is opened. Thread-safe. Runs each
- * piece of work in a transaction of its own and turns its failures into coded errors.
+ * The connection pool of the metadata database, which is migrated to the current schema when it is
+ * opened. Runs each unit of work in its own transaction and translates failures to {@link
+ * WeirException}. Thread-safe.
  */
 public final class MetadataDatabase implements AutoCloseable {
   private static final String MIGRATIONS = "classpath:dev/weir/database/migration";
@@ -45,18 +46,18 @@ public final class MetadataDatabase implements AutoCloseable {
     this.proxied = proxied;
   }
 
-  /** Work on a connection; what it throws rolls it back. */
+  /** A unit of work in a transaction. An exception rolls the transaction back. */
   @FunctionalInterface
   public interface Work<T> {
-    /** Runs the work; commit and rollback are not its business. */
+    /** Runs the work. It must not commit or roll back. */
     T run(Connection connection) throws SQLException;
   }
 
   /**
-   * Opens the database and migrates it.
+   * Opens and migrates the database.
    *
    * @throws WeirException INVALID_CONFIGURATION, DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE or
-   *     UNAVAILABLE; nothing stays open
+   *     UNAVAILABLE; no connection stays open after a failure
    */
   public static MetadataDatabase open(DatabaseConfig config) {
     DatabaseKind kind = DatabaseKind.of(config.url());
@@ -123,7 +124,7 @@ public final class MetadataDatabase implements AutoCloseable {
   }
 
   /**
-   * The readiness check. It never waits for a PostgreSQL server or for its pool.
+   * Checks readiness without waiting for a PostgreSQL server or for a pooled connection.
    *
    * @return the name of the database product
    * @throws WeirException if the database cannot be used
@@ -135,15 +136,18 @@ public final class MetadataDatabase implements AutoCloseable {
         : transact(connection -> connection.getMetaData().getDatabaseProductName());
   }
 
-  /** Whether a pooler such as PgBouncer is in between, so that session state cannot be used. */
+  /**
+   * Returns whether connections go through a pooler such as PgBouncer, in which case session state
+   * cannot be used.
+   */
   public boolean isProxied() {
     return proxied;
   }
 
   /**
-   * Update, or insert when there is nothing to update: the only upsert that all databases know.
+   * Upserts a row portably: runs the update, then the insert if no row matched.
    *
-   * @param values of both statements, in one order
+   * @param values the parameters of both statements, which must use the same order
    */
   public void put(String update, String insert, @Nullable Object... values) {
     if (transact(connection -> Statements.update(connection, update, values)) > 0) {
@@ -155,17 +159,20 @@ public final class MetadataDatabase implements AutoCloseable {
       if (e.code() != ErrorCode.ALREADY_EXISTS) {
         throw e;
       }
-      // Somebody inserted one in between.
+      // Another transaction inserted the row concurrently.
       transact(connection -> Statements.update(connection, update, values));
     }
   }
 
-  /** Which product it is, for what only some of them can do. */
+  /** Returns the database product, for product-specific features. */
   public DatabaseKind kind() {
     return kind;
   }
 
-  /** A connection that commits each statement, to be kept; the caller closes it. */
+  /**
+   * Borrows an auto-commit connection from the pool. The caller may hold it for a long time and
+   * must close it.
+   */
   public Connection connect() throws SQLException {
     if (monitor != null) {
       monitor.requireAvailable();
@@ -174,17 +181,18 @@ public final class MetadataDatabase implements AutoCloseable {
   }
 
   /**
-   * Copies the embedded database while it is used; what was committed before is in the copy.
+   * Backs up the embedded database while it is in use. The backup includes all previously committed
+   * transactions.
    *
-   * @param zip file that is made
-   * @throws WeirException STATEMENT_NOT_SUPPORTED for a database with a server of its own
+   * @param zip the file to create
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if the database is not embedded
    */
   public void copy(Path zip) {
     if (kind != DatabaseKind.H2) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "The metadata database has a server of its own.",
-          "Back it up with the tools that came with it.");
+          "The metadata database runs on a separate server, so Weir cannot back it up.",
+          "Use the database's own backup tools, such as pg_dump.");
     }
     boolean unused =
         transact(
@@ -251,12 +259,12 @@ public final class MetadataDatabase implements AutoCloseable {
 
   private static void migrate(AgroalDataSource dataSource, DatabaseKind kind) {
     try {
-      // The first connection fails here rather than inside the migration, where its cause is lost.
+      // Connect first, because Flyway would hide the cause of a connection failure.
       dataSource.getConnection().close();
       Flyway.configure(MetadataDatabase.class.getClassLoader())
           .dataSource(dataSource)
           .locations(MIGRATIONS)
-          // By default a schema of a newer version passes; this version would not understand it.
+          // By default Flyway accepts a schema from a newer version, which this version cannot use.
           .ignoreMigrationPatterns(new String[0])
           .placeholders(Map.of("text", kind.textType(), "bytes", kind.bytesType()))
           .load()
@@ -266,9 +274,9 @@ public final class MetadataDatabase implements AutoCloseable {
     } catch (FlywayException e) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "The metadata database cannot be brought to this version's schema: " + e.getMessage(),
-          "It was written by a newer version or changed by hand. Start the version that wrote it, or"
-              + " restore a copy.",
+          "The metadata database cannot be migrated to this version's schema: " + e.getMessage(),
+          "The database was written by a newer version or modified manually. Start the "
+              + "version that wrote it, or restore a backup.",
           e);
     }
   }

@@ -3,17 +3,18 @@ package dev.weir.database;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody said about a cell of a notebook.
+ * A comment on a notebook cell.
  *
- * @param tenant of the notebook
- * @param slug of the notebook
- * @param id unique in the notebook
- * @param thread id of the comment that began it, which may be this one
- * @param cell its name
- * @param author the id of the user
- * @param writtenEpochMillis when it was written
- * @param resolvedBy who found the thread settled, on its first comment; null while it is open
- * @param text as it was written
+ * @param tenant the notebook's tenant
+ * @param slug the notebook's slug
+ * @param id unique within the notebook
+ * @param thread ID of the thread's first comment, which may be this comment
+ * @param cell name of the cell
+ * @param author ID of the user who wrote the comment
+ * @param writtenEpochMillis creation time
+ * @param resolvedBy the user who resolved the thread, set on its first comment; null while the
+ *     thread is open
+ * @param text the comment text
  */
 public record NotebookComment(
     String tenant,
@@ -26,7 +27,7 @@ public record NotebookComment(
     @Nullable String resolvedBy,
     String text) {
 
-  /** Whether it began its thread. */
+  /** Returns whether this comment started its thread. */
   public boolean isFirst() {
     return id.equals(thread);
   }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What people say about the cells of notebooks. Thread-safe. */
+/** Stores comments on notebook cells. Thread-safe. */
 public final class NotebookCommentRepository {
   private static final String COMMENT =
       "c.tenant, c.slug, c.id, c.thread, c.cell, c.author, c.written_at, c.resolved_by,"
@@ -23,7 +23,7 @@ public final class NotebookCommentRepository {
     this.database = database;
   }
 
-  /** All comments on a notebook, the oldest first. */
+  /** Lists all comments on a notebook, oldest first. */
   public List<NotebookComment> list(String tenant, String slug) {
     return database.transact(
         connection ->
@@ -39,7 +39,6 @@ public final class NotebookCommentRepository {
                 slug));
   }
 
-  /** The comment of that id. */
   public Optional<NotebookComment> find(String tenant, String slug, String id) {
     return database.transact(
         connection ->
@@ -52,7 +51,7 @@ public final class NotebookCommentRepository {
                 id));
   }
 
-  /** How many comments a notebook has. */
+  /** Returns the number of comments on a notebook. */
   public int count(String tenant, String slug) {
     return database.transact(
         connection ->
@@ -66,9 +65,9 @@ public final class NotebookCommentRepository {
   }
 
   /**
-   * Stores a new comment. One that answers a thread opens it again.
+   * Stores a new comment. A reply reopens a resolved thread.
    *
-   * @param mentioned ids of the users who are asked to look at it
+   * @param mentioned IDs of the users that the comment mentions
    */
   public void add(NotebookComment comment, Collection<String> mentioned) {
     int unused =
@@ -106,9 +105,9 @@ public final class NotebookCommentRepository {
   }
 
   /**
-   * Settles a thread, or opens it again.
+   * Resolves or reopens a thread.
    *
-   * @param by who found it settled; null: it is open
+   * @param by the user who resolved it; null to reopen it
    */
   public void resolve(NotebookComment first, @Nullable String by) {
     int unused =
@@ -123,7 +122,7 @@ public final class NotebookCommentRepository {
                     first.id()));
   }
 
-  /** Deletes a comment; with the first of a thread the whole of it. */
+  /** Deletes a comment. Deleting the first comment of a thread deletes the whole thread. */
   public void delete(NotebookComment comment) {
     String which = comment.isFirst() ? " AND thread = ?" : " AND id = ?";
     Object[] values = {comment.tenant(), comment.slug(), comment.id()};
@@ -147,10 +146,10 @@ public final class NotebookCommentRepository {
   }
 
   /**
-   * Comments that ask somebody to look, the newest first: those of open threads in which they have
-   * not answered since.
+   * Lists the comments that mention the caller, newest first. Includes only open threads in which
+   * the caller has not replied since.
    *
-   * @param limit at most so many
+   * @param limit maximum number of comments
    */
   public List<NotebookComment> listMentions(Caller caller, int limit) {
     return database.transact(
@@ -176,13 +175,14 @@ public final class NotebookCommentRepository {
   }
 
   /**
-   * Lets comments follow cells that have another name, when the notebook is stored.
+   * Returns a write that moves comments to renamed cells when the notebook is stored.
    *
-   * @param names new ones by old ones
+   * @param names new cell names by old name
    */
   public static StoredBeside renamed(ContentKey notebook, Map<String, String> names) {
     return (connection, version) -> {
-      // First to names that no cell can have: two may have changed places.
+      // Rename through temporary names that no cell can have, because two cells may have swapped
+      // names.
       for (String old : names.keySet()) {
         rename(connection, notebook, old, "#" + old);
       }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The document in which people write a notebook together.
+ * The Yjs document in which users edit a notebook collaboratively.
  *
- * @param id another one after the notebook was made anew
- * @param version of the notebook, which says what the document did after {@code savedEdit}
- * @param stateEdit the last edit that is in {@code state}
- * @param lastEdit the last of all edits
- * @param edits those after {@code stateEdit}, in their order
+ * @param id the document ID, which changes if the notebook is recreated
+ * @param version the notebook version that matches the document as of {@code savedEdit}
+ * @param stateEdit number of the last edit included in {@code state}
+ * @param lastEdit number of the latest edit
+ * @param edits the edits after {@code stateEdit}, in order
  */
 public record NotebookDocument(
     String id,
@@ -21,12 +21,14 @@ public record NotebookDocument(
     byte[] state,
     List<NotebookEdit> edits) {
 
-  /** All that a reader needs, in any order. */
+  /**
+   * Returns the Yjs updates that make up the current document. They can be applied in any order.
+   */
   public List<byte[]> parts() {
     return Stream.concat(Stream.of(state), edits.stream().map(NotebookEdit::content)).toList();
   }
 
-  /** The same as the stored notebook has it. */
+  /** Returns the Yjs updates that make up the document as it was last saved. */
   public List<byte[]> savedParts() {
     return Stream.concat(
             Stream.of(state),

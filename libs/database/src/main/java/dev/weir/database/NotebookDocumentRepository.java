@@ -10,14 +10,16 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The documents in which people write notebooks together. Edits of one document are written one
- * after another, so that whoever has seen a number has seen all below it. Thread-safe.
+ * Stores the Yjs documents of collaboratively edited notebooks. Edits to one document are
+ * serialized, so a reader that has seen an edit number has seen all lower numbers. Thread-safe.
  */
 public final class NotebookDocumentRepository {
-  /** More than this are not taken before the notebook itself could be saved. */
+  /**
+   * Maximum number of unsaved edits. Further edits are rejected until the notebook has been saved.
+   */
   public static final int UNSAVED_MAX = 10_000;
 
-  /** Nor are more bytes of them. */
+  /** Maximum total size of unsaved edits. */
   public static final long UNSAVED_BYTES_MAX = 32L << 20;
 
   private static final String BY_NOTEBOOK = " WHERE tenant = ? AND slug = ?";
@@ -30,18 +32,18 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * How far a document is.
+   * The edit position of a document.
    *
-   * @param lastEdit the last of all edits
-   * @param changed whether the notebook was stored past the document
+   * @param lastEdit number of the latest edit
+   * @param changed whether the notebook was modified outside the document
    */
   public record Progress(String document, long lastEdit, boolean changed) {}
 
-  /** The document of a notebook with all its edits. */
+  /** Returns the document of a notebook with all its edits. */
   public Optional<NotebookDocument> find(String tenant, String slug) {
     return database.transact(
         connection -> {
-          // Locked, so that state and edits are of the same moment.
+          // Lock the row, so that the state and the edits are consistent.
           Optional<NotebookDocument> found =
               Statements.find(
                   connection,
@@ -76,7 +78,10 @@ public final class NotebookDocumentRepository {
         });
   }
 
-  /** How far the document of a notebook is; none when one of the two is not there. */
+  /**
+   * Returns the edit position of a notebook's document, or empty if the notebook or the document
+   * does not exist.
+   */
   public Optional<Progress> findProgress(String tenant, String slug) {
     return database.transact(
         connection ->
@@ -94,7 +99,7 @@ public final class NotebookDocumentRepository {
                 slug));
   }
 
-  /** Edits after that number, as far as they are still kept one by one. */
+  /** Lists the edits after the given number that have not been compacted into the state yet. */
   public List<NotebookEdit> listAfter(String document, long edit) {
     return database.transact(connection -> list(connection, document, edit));
   }
@@ -109,7 +114,7 @@ public final class NotebookDocumentRepository {
         after);
   }
 
-  /** The ids of the users who made the unsaved edits of a document, the latest editor first. */
+  /** Lists the IDs of the users who made a document's unsaved edits, most recent editor first. */
   public List<String> listUnsavedEditors(NotebookDocument document) {
     return database.transact(
         connection ->
@@ -124,7 +129,7 @@ public final class NotebookDocumentRepository {
                 document.lastEdit()));
   }
 
-  /** Every notebook whose document has edits that the stored notebook lacks. */
+  /** Lists all notebooks whose documents have unsaved edits. */
   public List<UnsavedNotebook> listUnsaved() {
     return database.transact(
         connection ->
@@ -140,10 +145,10 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Begins the document of a notebook.
+   * Creates the document of a notebook.
    *
-   * @param state that says what the notebook does at {@code version}
-   * @return false when there is one: nothing was changed
+   * @param state the Yjs state that matches the notebook at {@code version}
+   * @return false if the notebook already has a document; nothing is changed in that case
    */
   public boolean begin(String tenant, String slug, String id, long version, byte[] state) {
     try {
@@ -168,10 +173,10 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Adds an edit.
+   * Appends an edit.
    *
-   * @return its number; none when the document is no longer there
-   * @throws WeirException QUEUE_FULL
+   * @return the edit's number, or empty if the document no longer exists
+   * @throws WeirException QUEUE_FULL if there are too many unsaved edits
    */
   public OptionalLong add(String document, String principal, byte[] content) {
     return database.transact(connection -> add(connection, document, principal, content));
@@ -201,8 +206,9 @@ public final class NotebookDocumentRepository {
     if (numbers[0] - numbers[1] > UNSAVED_MAX || numbers[2] + content.length > UNSAVED_BYTES_MAX) {
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
-          "Too much was written since the notebook could be stored last.",
-          "Its page says why it cannot be. Put that right, or take it back.");
+          "The notebook has too many unsaved changes.",
+          "The notebook page shows why it cannot be saved. Fix that problem, or undo "
+              + "the change that caused it.");
     }
     int unused =
         Statements.update(
@@ -216,13 +222,13 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Takes into a document what somebody has stored past it.
+   * Merges a change that was stored outside the document into the document.
    *
-   * @param seen the document that the change was made for
-   * @param version of the notebook that has the change
-   * @param state the document as it was saved, with the change
-   * @param edit the change alone; null when the document says it already
-   * @return false when the document has been saved meanwhile: nothing was changed
+   * @param seen the document that the change was computed against
+   * @param version the notebook version that contains the change
+   * @param state the document's saved state with the change applied
+   * @param edit the change as an edit; null if the document already contains it
+   * @return false if the document was saved concurrently; nothing is changed in that case
    */
   public boolean take(
       NotebookDocument seen, long version, String principal, byte[] state, byte @Nullable [] edit) {
@@ -242,7 +248,7 @@ public final class NotebookDocumentRepository {
           if (touched > 0 && edit != null) {
             long number = add(connection, seen.id(), principal, edit).orElseThrow();
             if (seen.savedEdit() == number - 1) {
-              // Nothing else was written: the two say the same.
+              // There are no other unsaved edits, so the document and the notebook now match.
               Statements.update(
                   connection,
                   "UPDATE notebook_document SET saved_edit = ?, state_edit = ?" + BY_DOCUMENT,
@@ -255,7 +261,7 @@ public final class NotebookDocumentRepository {
         });
   }
 
-  /** Notes that a notebook is stored as a document says it; see {@link #saved}. */
+  /** Records that the stored notebook matches the document; see {@link #saved}. */
   public void save(NotebookDocument document, byte @Nullable [] state) {
     database.transact(
         connection -> {
@@ -265,10 +271,11 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Notes that a notebook is stored as its document says it, together with the notebook: after a
-   * crash in between, its text would be taken for somebody else's.
+   * Returns a write that records that the stored notebook matches the document. It belongs in the
+   * transaction that stores the notebook: after a crash between the two, the stored text would be
+   * mistaken for an external change.
    *
-   * @param state all of the document in one, instead of its edits until now; null: it has few
+   * @param state the compacted document, which replaces the edits so far; null to skip compaction
    */
   public static StoredBeside saved(NotebookDocument document, byte @Nullable [] state) {
     return (connection, version) -> {
@@ -290,7 +297,7 @@ public final class NotebookDocumentRepository {
           "UPDATE notebook_document SET state = ?, state_edit = saved_edit" + BY_DOCUMENT,
           state,
           document.id());
-      // The last ones stay for other web servers, which may not have read them yet.
+      // Retain the latest edits for other web servers, which may not have read them yet.
       Statements.update(
           connection,
           "DELETE FROM notebook_edit" + BY_DOCUMENT + " AND edit <= ?",

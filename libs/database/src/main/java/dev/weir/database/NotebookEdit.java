@@ -1,9 +1,9 @@
 package dev.weir.database;
 
 /**
- * A change of a notebook's document, as Yjs writes it.
+ * One Yjs update to a notebook's document.
  *
- * @param number counted by document from 1 on, without gaps
- * @param content not to be changed
+ * @param number sequence number within the document, starting at 1 and without gaps
+ * @param content the encoded update; must not be modified
  */
 public record NotebookEdit(long number, byte[] content) {}

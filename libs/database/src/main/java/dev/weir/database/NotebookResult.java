@@ -1,14 +1,14 @@
 package dev.weir.database;
 
 /**
- * The last result of one cell that somebody ran in the browser.
+ * The latest result of a cell that a user ran in the browser.
  *
- * @param tenant of the notebook
- * @param slug of the notebook
- * @param cell its name
- * @param owner the id of the user who ran it
- * @param endedEpochMillis when it ended
- * @param document the cell with its result, as {@link RunDocument} writes it
+ * @param tenant the notebook's tenant
+ * @param slug the notebook's slug
+ * @param cell name of the cell
+ * @param owner ID of the user who ran the cell
+ * @param endedEpochMillis when the run finished
+ * @param document the cell and its result, in the format of {@link RunDocument}
  */
 public record NotebookResult(
     String tenant,

@@ -5,9 +5,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** The last results of the cells of notebooks. Thread-safe. */
+/** Stores the latest result of each notebook cell. Thread-safe. */
 public final class NotebookResultRepository {
-  /** A notebook keeps results of so many letters; the oldest make room. */
+  /**
+   * Maximum total length of a notebook's results, in characters. The oldest results are evicted
+   * first.
+   */
   public static final int LETTERS_MAX = 16 << 20;
 
   private static final String BY_NOTEBOOK = " WHERE tenant = ? AND slug = ?";
@@ -18,12 +21,11 @@ public final class NotebookResultRepository {
     this.database = database;
   }
 
-  /** Every result of a notebook, in no order. */
+  /** Lists all results of a notebook, in no particular order. */
   public List<NotebookResult> list(String tenant, String slug) {
     return list(BY_NOTEBOOK, tenant, slug);
   }
 
-  /** The result of one cell. */
   public Optional<NotebookResult> find(String tenant, String slug, String cell) {
     return list(BY_NOTEBOOK + " AND cell = ?", tenant, slug, cell).stream().findFirst();
   }
@@ -45,7 +47,7 @@ public final class NotebookResultRepository {
                 values));
   }
 
-  /** Keeps a result instead of the one before. */
+  /** Stores a cell's result, replacing the previous one. */
   public void put(NotebookResult result) {
     database.put(
         "UPDATE notebook_result SET owner = ?, ended_at = ?, letters = ?, document = ?"

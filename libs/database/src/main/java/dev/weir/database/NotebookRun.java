@@ -4,19 +4,19 @@ import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last run of a notebook by itself.
+ * The latest automatic run of a notebook.
  *
- * @param tenant of the notebook
- * @param slug of the notebook
- * @param job that did it
- * @param owner the id of the user as whom it ran
- * @param succeeded every cell did
- * @param startedEpochMillis when it began
- * @param endedEpochMillis when it ended
- * @param failure of the first cell that failed, cut to {@link #FAILURE_MAX} characters; null when
- *     none did
- * @param failureAccess the permissions behind {@code failure}; null if unknown
- * @param document the cells with their results, JSON
+ * @param tenant the notebook's tenant
+ * @param slug the notebook's slug
+ * @param job ID of the job that ran it
+ * @param owner ID of the user it ran as
+ * @param succeeded whether every cell succeeded
+ * @param startedEpochMillis start time
+ * @param endedEpochMillis end time
+ * @param failure error of the first failed cell, truncated to {@link #FAILURE_MAX} characters; null
+ *     if no cell failed
+ * @param failureAccess the permissions with which {@code failure} was produced; null if unknown
+ * @param document the cells and their results, as JSON
  */
 public record NotebookRun(
     String tenant,
@@ -30,6 +30,6 @@ public record NotebookRun(
     @Nullable OutputAccess failureAccess,
     String document) {
 
-  /** What is kept of a failure. */
+  /** Maximum stored length of a failure message. */
   public static final int FAILURE_MAX = 2_000;
 }

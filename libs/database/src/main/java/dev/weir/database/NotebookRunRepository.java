@@ -2,7 +2,7 @@ package dev.weir.database;
 
 import java.util.Optional;
 
-/** The last run of each notebook. Thread-safe. */
+/** Stores the latest automatic run of each notebook. Thread-safe. */
 public final class NotebookRunRepository {
   private static final String BY_KEY = " WHERE tenant = ? AND slug = ?";
 
@@ -12,12 +12,12 @@ public final class NotebookRunRepository {
     this.database = database;
   }
 
-  /** The last run, with its results. */
+  /** Returns the latest run, including its results. */
   public Optional<NotebookRun> find(String tenant, String slug) {
     return find("document", tenant, slug);
   }
 
-  /** The last run, its document being empty. */
+  /** Returns the latest run with an empty results document. */
   public Optional<NotebookRun> findWithoutResults(String tenant, String slug) {
     return find("''", tenant, slug);
   }
@@ -47,7 +47,7 @@ public final class NotebookRunRepository {
                 slug));
   }
 
-  /** Keeps a run instead of the one before. */
+  /** Stores a run, replacing the previous one. */
   public void put(NotebookRun run) {
     String failure = run.failure() == null ? null : Statements.replaceNul(run.failure());
     database.put(

@@ -31,7 +31,7 @@ final class PostgresConnections {
   /** Connects once to find out whether the URL points at a connection pooler. */
   static PostgresConnections discover(DatabaseConfig config) throws SQLException {
     try (Connection connection = new PostgresConnections(config, true).open()) {
-      // A pooler makes up the process id that it announces at login.
+      // A pooler announces a fake backend process ID at login.
       int announced = connection.unwrap(PGConnection.class).getBackendPID();
       int actual =
           Statements.find(connection, "SELECT pg_backend_pid()", row -> row.getInt(1))
@@ -40,12 +40,15 @@ final class PostgresConnections {
     }
   }
 
-  /** Whether a pooler such as PgBouncer may give each transaction another server session. */
+  /**
+   * Returns whether a pooler such as PgBouncer may give each transaction a different server
+   * session.
+   */
   boolean isProxied() {
     return proxied;
   }
 
-  /** The driver properties, without credentials. */
+  /** Returns the driver properties, without credentials. */
   Map<String, String> properties() {
     Map<String, String> properties = new HashMap<>();
     properties.put("connectTimeout", Integer.toString(CONNECT_TIMEOUT_SECONDS));

@@ -100,7 +100,7 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
     outage = failure;
     for (Connection connection : pooled) {
       try {
-        // The pool evicts it when it next validates it.
+        // The pool evicts the aborted connection at its next validation.
         connection.abort(Runnable::run);
       } catch (SQLException e) {
         LOG.debug("a connection could not be aborted", e);

@@ -6,16 +6,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a report.
  *
- * @param tenant of the report
- * @param slug of the report
- * @param job that did it
- * @param state what became of it
- * @param startedEpochMillis when it began
- * @param endedEpochMillis when it ended
- * @param alerting whether its condition held; null: it has none, or it was not found out
- * @param sent to so many recipients
- * @param message for people, cut to {@link #MESSAGE_MAX} characters
- * @param access the permissions behind {@code message} and {@code alerting}; null if unknown
+ * @param tenant the report's tenant
+ * @param slug the report's slug
+ * @param job ID of the job that ran it
+ * @param state the outcome
+ * @param startedEpochMillis start time
+ * @param endedEpochMillis end time
+ * @param alerting whether the alert condition held; null if there is no condition or it was not
+ *     evaluated
+ * @param sent number of recipients that received the report
+ * @param message description of the outcome, truncated to {@link #MESSAGE_MAX} characters
+ * @param access the permissions with which {@code message} and {@code alerting} were produced; null
+ *     if unknown
  */
 public record ReportRun(
     String tenant,
@@ -29,16 +31,16 @@ public record ReportRun(
     String message,
     @Nullable OutputAccess access) {
 
-  /** What is kept of a message. */
+  /** Maximum stored length of a message. */
   public static final int MESSAGE_MAX = 2_000;
 
-  /** What became of a run. */
+  /** The outcome of a run. */
   public enum State {
-    /** Everybody got it. */
+    /** All recipients received the report. */
     SENT,
-    /** Its condition did not ask for it. */
+    /** The report was not sent because its alert condition did not trigger. */
     QUIET,
-    /** Somebody did not get it. */
+    /** At least one recipient did not receive the report. */
     FAILED
   }
 }

@@ -2,9 +2,9 @@ package dev.weir.database;
 
 import java.util.List;
 
-/** The last runs of each report. Thread-safe. */
+/** Stores the recent runs of each report. Thread-safe. */
 public final class ReportRunRepository {
-  /** Kept of each report. */
+  /** Maximum number of runs retained per report. */
   public static final int RUNS_MAX = 100;
 
   private static final String BY_REPORT = " WHERE tenant = ? AND slug = ?";
@@ -15,7 +15,7 @@ public final class ReportRunRepository {
     this.database = database;
   }
 
-  /** Runs, newest first. */
+  /** Lists the runs of a report, newest first. */
   public List<ReportRun> list(String tenant, String slug, int limit) {
     return database.transact(
         connection ->
@@ -44,7 +44,7 @@ public final class ReportRunRepository {
                 slug));
   }
 
-  /** Keeps a run, instead of what an earlier attempt at the same job has left. */
+  /** Stores a run, replacing the record of an earlier attempt of the same job. */
   public void put(ReportRun run) {
     Boolean alerting = run.alerting();
     String message = Statements.replaceNul(run.message());

@@ -14,15 +14,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cells of a run with their results, as one JSON text: an array of {@code {"name", "sql",
- * "reads", "values", "status", "rows"}}. {@code rows} is null where the query failed or there is no
- * more room. For one thread.
+ * Writes the cells of a notebook run and their results as a JSON array of {@code {"name", "sql",
+ * "reads", "values", "status", "rows"}}. {@code rows} is null if the query failed or the size limit
+ * was reached. Not thread-safe.
  */
 public final class RunDocument {
-  /** Of a cell; what the page shows when a reader runs it. */
+  /** Maximum number of rows per cell, the same as the page shows for an interactive run. */
   private static final int ROWS_MAX = 2_000;
 
-  /** Of all cells together. */
+  /** Maximum total size of the rows of all cells. */
   private static final int BYTES_MAX = 8 << 20;
 
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -36,25 +36,25 @@ public final class RunDocument {
       json = JSON.createGenerator(text);
       json.writeStartArray();
     } catch (IOException e) {
-      throw new IllegalStateException("a text cannot be written to", e);
+      throw new IllegalStateException("cannot write the run document", e);
     }
   }
 
   /**
-   * What was run.
+   * A cell as it was run.
    *
-   * @param name of the cell
-   * @param sql as the notebook has it
-   * @param reads statements of the cells that it reads, by their names
-   * @param values of the parameters that it uses, by their names
+   * @param name name of the cell
+   * @param sql the cell's SQL as stored in the notebook
+   * @param reads SQL of the cells that it references, by cell name
+   * @param values values of the parameters that it uses, by name
    */
   public record Ran(
       String name, String sql, Map<String, String> reads, Map<String, @Nullable String> values) {}
 
   /**
-   * Adds a cell.
+   * Adds a cell and its result.
    *
-   * @param query null when it did not succeed
+   * @param query null if the query did not succeed
    */
   public void add(Ran cell, QueryStatus status, @Nullable QueryHandle query) {
     try {
@@ -76,7 +76,7 @@ public final class RunDocument {
       }
       json.writeEndObject();
     } catch (IOException e) {
-      throw new IllegalStateException("a text cannot be written to", e);
+      throw new IllegalStateException("cannot write the run document", e);
     }
   }
 
@@ -91,13 +91,13 @@ public final class RunDocument {
     return bytes.kept.toString(StandardCharsets.UTF_8);
   }
 
-  /** The whole text; nothing is added after it. */
+  /** Returns the complete JSON. No cell can be added afterwards. */
   public String finish() {
     try {
       json.writeEndArray();
       json.close();
     } catch (IOException e) {
-      throw new IllegalStateException("a text cannot be written to", e);
+      throw new IllegalStateException("cannot write the run document", e);
     }
     return text.toString();
   }
@@ -118,7 +118,7 @@ public final class RunDocument {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (kept.size() + length > max) {
-        throw new IOException("no room for the rows");
+        throw new IOException("the rows exceed the size limit of the run document");
       }
       kept.write(bytes, offset, length);
     }

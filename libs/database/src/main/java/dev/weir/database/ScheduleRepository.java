@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Which objects run by themselves, and what became of their schedules. Thread-safe. */
+/** Stores the scheduler's state for notebooks and reports that run automatically. Thread-safe. */
 public final class ScheduleRepository {
   private static final String BY_KEY = " WHERE tenant = ? AND kind = ? AND slug = ?";
 
@@ -14,7 +14,10 @@ public final class ScheduleRepository {
     this.database = database;
   }
 
-  /** The versions of all objects of a kind, of every tenant: who holds copies sees what changed. */
+  /**
+   * Returns the versions of all objects of a kind across all tenants, so that a cache can detect
+   * changes.
+   */
   public Map<ContentKey, Long> listVersions(ContentKind kind) {
     return database
         .transact(
@@ -31,7 +34,7 @@ public final class ScheduleRepository {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** What is remembered of an object. */
+  /** Returns the scheduler's state for an object. */
   public Optional<ScheduleState> find(ContentKey key) {
     return database.transact(
         connection ->
@@ -49,7 +52,7 @@ public final class ScheduleRepository {
                 key.slug()));
   }
 
-  /** Remembers it instead of what there was. */
+  /** Inserts or replaces the scheduler's state for an object. */
   public void put(ContentKey key, ScheduleState state) {
     database.put(
         "UPDATE schedule_state SET definition = ?, next_at = ?, snapshots = ?, last_job = ?"

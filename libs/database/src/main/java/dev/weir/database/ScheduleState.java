@@ -3,12 +3,13 @@ package dev.weir.database;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the scheduler remembers of an object.
+ * The scheduler's state for one object.
  *
- * @param definition of the schedule that {@code nextEpochMillis} was worked out for
- * @param nextEpochMillis when it is due; null: only its tables set it off
- * @param snapshots of the tables that it waits for, as last seen; null: it waits for none
- * @param lastJob id of the last one that was queued for it; null: none yet
+ * @param definition the schedule from which {@code nextEpochMillis} was computed
+ * @param nextEpochMillis when the next run is due; null if only table changes trigger runs
+ * @param snapshots the last seen snapshots of the trigger tables; null if there are no trigger
+ *     tables
+ * @param lastJob ID of the last job that was enqueued; null before the first run
  */
 public record ScheduleState(
     String definition,

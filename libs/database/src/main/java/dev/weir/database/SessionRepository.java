@@ -3,9 +3,9 @@ package dev.weir.database;
 import java.util.List;
 import java.util.Optional;
 
-/** Browser sessions. Thread-safe. */
+/** Stores browser sessions. Thread-safe. */
 public final class SessionRepository {
-  /** A principal has so many sessions; the oldest ends when one more is opened. */
+  /** Maximum number of sessions per principal. Opening another session ends the oldest. */
   public static final int SESSIONS_OF_PRINCIPAL_MAX = 50;
 
   private final MetadataDatabase database;
@@ -14,7 +14,7 @@ public final class SessionRepository {
     this.database = database;
   }
 
-  /** Stores a session and forgets those that have expired or are too many. */
+  /** Stores a session, and deletes expired sessions and those over the limit. */
   public void insert(StoredSession session) {
     database.transact(
         connection -> {
@@ -48,7 +48,7 @@ public final class SessionRepository {
         });
   }
 
-  /** The session of that cookie, unless it has expired. */
+  /** Returns the session with this cookie hash, unless it has expired. */
   public Optional<StoredSession> find(String secretHash, long now) {
     return database.transact(
         connection ->
@@ -68,7 +68,7 @@ public final class SessionRepository {
                 now));
   }
 
-  /** Ends a session, when there is one. */
+  /** Deletes a session if it exists. */
   public void delete(String secretHash) {
     database.transact(
         connection ->

@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Who but its owner and administrators may see and change an object.
+ * The roles that may view and edit an object, in addition to its owner and administrators.
  *
- * @param readers ids of the roles that may see it; none: everybody may
- * @param editors those of them that may change it too
+ * @param readers IDs of the roles that may view it; empty if all users may
+ * @param editors the subset of {@code readers} that may also edit it
  */
 public record Sharing(List<String> readers, List<String> editors) {
-  /** Everybody may see it. */
+  /** All users may view the object. */
   public static final Sharing OPEN = new Sharing(List.of(), List.of());
 
   public Sharing {
@@ -22,17 +22,17 @@ public record Sharing(List<String> readers, List<String> editors) {
     editors = List.copyOf(editors);
   }
 
-  /** The same with the names of the roles, as a resource lists them. */
+  /** Returns a copy with role names instead of IDs, as a resource lists them. */
   public Sharing names() {
     return new Sharing(
         readers.stream().map(Ids::name).toList(), editors.stream().map(Ids::name).toList());
   }
 
   /**
-   * Replaces role names with ids. A role that is listed already keeps its id, so that saving an
+   * Replaces role names with IDs. A role that is already listed keeps its ID, so that saving an
    * object never shares it with a later role of the same name.
    *
-   * @param roleIds maps a newly listed name to its id; loaded only if there is one
+   * @param roleIds maps a newly listed name to its ID; loaded only if there is such a name
    */
   public Sharing bind(Sharing stored, Supplier<UnaryOperator<String>> roleIds) {
     Map<String, String> ids = new HashMap<>();

@@ -13,21 +13,23 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The ways in which repositories use a prepared statement. Values only ever go in by place. */
+/**
+ * Runs prepared statements for the repositories. Values are always bound as positional parameters.
+ */
 public final class Statements {
   private static final char NUL = 0;
   private static final char REPLACEMENT = 0xFFFD;
 
   private Statements() {}
 
-  /** Makes a value of the current row. */
+  /** Maps a result row to a value. */
   @FunctionalInterface
   public interface Row<T> {
-    /** The value; the cursor is not moved. */
+    /** Reads the current row without moving the cursor. */
     T read(ResultSet row) throws SQLException;
   }
 
-  /** Runs a change and says how many rows it touched. */
+  /** Runs a DML statement and returns the number of affected rows. */
   public static int update(Connection connection, String sql, @Nullable Object... values)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -37,8 +39,8 @@ public final class Statements {
   }
 
   /**
-   * As {@link #update}, for a log: U+0000 in a string is replaced instead of refused, because one
-   * entry must not block those after it.
+   * Like {@link #update}, for log tables: U+0000 in a string is replaced instead of rejected,
+   * because one entry must not block those after it.
    */
   public static int updateLog(Connection connection, String sql, @Nullable Object... values)
       throws SQLException {
@@ -55,7 +57,7 @@ public final class Statements {
     return text.replace(NUL, REPLACEMENT);
   }
 
-  /** Every row, in the order of the statement. */
+  /** Runs a query and returns all rows in result order. */
   public static <T> List<T> list(
       Connection connection, String sql, Row<T> row, @Nullable Object... values)
       throws SQLException {
@@ -71,7 +73,7 @@ public final class Statements {
     }
   }
 
-  /** The first row, or none. */
+  /** Runs a query and returns its first row, if any. */
   public static <T> Optional<T> find(
       Connection connection, String sql, Row<T> row, @Nullable Object... values)
       throws SQLException {
@@ -82,10 +84,10 @@ public final class Statements {
   /**
    * Deletes the oldest rows of a tenant.
    *
-   * @param table with a column {@code tenant}
-   * @param time its column that says how old a row is
-   * @param kept so many rows stay, or fewer when some are equally old
-   * @return how many went
+   * @param table a table with a {@code tenant} column
+   * @param time the timestamp column that orders the rows
+   * @param kept number of rows to retain; fewer remain if timestamps tie
+   * @return the number of deleted rows
    */
   static int keepNewest(Connection connection, String table, String time, String tenant, int kept)
       throws SQLException {
@@ -112,8 +114,8 @@ public final class Statements {
   }
 
   /**
-   * The time by the clock of the database, the same for every process that uses it, in milliseconds
-   * since 1970; of the start of the transaction.
+   * Returns the transaction's start time in epoch milliseconds, from the database's clock, which
+   * all processes share.
    */
   public static long now(Connection connection) throws SQLException {
     return find(
@@ -126,7 +128,7 @@ public final class Statements {
   private static void bind(PreparedStatement statement, @Nullable Object... values)
       throws SQLException {
     for (int i = 0; i < values.length; i++) {
-      // Also on H2, so that content from standalone mode can be applied to a cluster.
+      // Reject NUL on H2 too, so that content from standalone mode can be applied to a cluster.
       if (values[i] instanceof String text && text.indexOf(NUL) >= 0) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,

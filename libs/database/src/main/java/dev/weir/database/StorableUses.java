@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes a table use fit its columns. Uses are stored in order, so one that the database refuses
- * would block all later ones. Pure.
+ * Sanitizes a table usage entry so that it fits its database columns. Entries are stored in order,
+ * so an entry that the database rejects would block all later ones.
  */
 final class StorableUses {
   private static final int ORIGIN_NAME_MAX = 510;
@@ -46,7 +46,10 @@ final class StorableUses {
         derivation.columns() == null ? null : of(derivation.columns()));
   }
 
-  /** Column names are stored as JSON, which escapes U+0000; table names must match the sources. */
+  /**
+   * Sanitizes only the table names, which must match the sources. Column names are stored as JSON,
+   * which escapes U+0000.
+   */
   private static Map<String, List<SourceColumn>> of(Map<String, List<SourceColumn>> columns) {
     Map<String, List<SourceColumn>> storable = new HashMap<>();
     columns.forEach(

@@ -3,18 +3,23 @@ package dev.weir.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** What is stored in the same transaction as an object: both are there afterwards, or neither. */
+/**
+ * A write that runs in the same transaction as storing an object, so that both commit or neither
+ * does.
+ */
 @FunctionalInterface
 public interface StoredBeside {
-  /** Nothing more. */
+  /** Writes nothing. */
   StoredBeside NOTHING = (connection, version) -> {};
 
   /**
-   * @param version that the object has now
+   * Performs the write.
+   *
+   * @param version the object's new version
    */
   void store(Connection connection, long version) throws SQLException;
 
-  /** Both, this one first. */
+  /** Returns a write that performs this write and then {@code other}. */
   default StoredBeside and(StoredBeside other) {
     return (connection, version) -> {
       store(connection, version);

@@ -1,18 +1,17 @@
 package dev.weir.database;
 
 /**
- * A dashboard or notebook as it is stored.
+ * A stored dashboard, notebook or report.
  *
- * @param summary everything but the resource
- * @param resource the whole resource with its status, JSON
+ * @param summary the object's metadata
+ * @param resource the complete resource, including its status, as JSON
  */
 public record StoredContent(ContentSummary summary, String resource) {
-  /** What names it. */
   public ContentKey key() {
     return summary.key();
   }
 
-  /** 1 for the first, one more with each change. */
+  /** Returns the version, which starts at 1 and increases with each change. */
   public long version() {
     return summary.version();
   }

@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That one table or view is made of another one.
+ * A lineage edge: one table or view is derived from another.
  *
- * @param target {@code namespace.table} that is made
- * @param source {@code namespace.table} that it is made of
- * @param columns by column of the target those of the source that its values come from; null when
- *     that is not known
- * @param statement the last one that wrote it, cut; empty when the view was only found
- * @param principal the id of the user who ran it; empty as {@code statement}
- * @param epochMillis when
+ * @param target the derived {@code namespace.table}
+ * @param source the {@code namespace.table} that it is derived from
+ * @param columns the source columns of each target column; null if unknown
+ * @param statement the last statement that wrote the target, truncated; empty if the edge was
+ *     discovered by reading a view
+ * @param principal ID of the user who ran the statement; empty if {@code statement} is empty
+ * @param epochMillis when the edge was recorded
  */
 public record StoredDerivation(
     String target,

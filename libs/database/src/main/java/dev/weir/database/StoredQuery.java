@@ -1,15 +1,15 @@
 package dev.weir.database;
 
 /**
- * A query that somebody keeps under a name.
+ * A query that a user saved in the SQL console.
  *
- * @param tenant whose it is
- * @param id unique in the tenant
- * @param title for people
- * @param statement SQL, one statement or several
- * @param owner id of the user who saved it first
- * @param shared everybody may find it
- * @param updatedEpochMillis when it last changed
+ * @param tenant the owning tenant
+ * @param id unique within the tenant
+ * @param title the display title
+ * @param statement one or more SQL statements
+ * @param owner ID of the user who first saved it
+ * @param shared whether all users can see it
+ * @param updatedEpochMillis time of the last change
  */
 public record StoredQuery(
     String tenant,

@@ -1,14 +1,14 @@
 package dev.weir.database;
 
 /**
- * A browser's session as it is stored.
+ * A stored browser session.
  *
- * @param secretHash SHA-256 of the cookie, hexadecimal
- * @param tenant of the principal
- * @param principal who signed in
- * @param sealedToken the API token, encrypted; the cookie holds the key
- * @param createdEpochMillis when it was opened
- * @param expiresEpochMillis when it ends
+ * @param secretHash SHA-256 of the cookie, in hexadecimal
+ * @param tenant the principal's tenant
+ * @param principal the signed-in user
+ * @param sealedToken the encrypted API token; the cookie holds the key
+ * @param createdEpochMillis sign-in time
+ * @param expiresEpochMillis expiry time
  */
 public record StoredSession(
     String secretHash,
@@ -17,7 +17,7 @@ public record StoredSession(
     String sealedToken,
     long createdEpochMillis,
     long expiresEpochMillis) {
-  /** Without hash and token. */
+  /** Omits the hash and the token, because records may be logged. */
   @Override
   public String toString() {
     return "StoredSession[tenant=" + tenant + ", principal=" + principal + "]";

@@ -3,13 +3,13 @@ package dev.weir.database;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tab of somebody's console.
+ * A tab in a user's SQL console.
  *
- * @param id unique among the tabs of its owner
- * @param title for people
- * @param statement what is written in it
- * @param savedQuery id of the saved query that it was opened from; null: none
- * @param openedEpochMillis orders the tabs
+ * @param id unique among the owner's tabs
+ * @param title the display title
+ * @param statement the editor's contents
+ * @param savedQuery ID of the saved query that the tab was opened from; may be null
+ * @param openedEpochMillis when the tab was opened, which determines the tab order
  */
 public record StoredTab(
     String id,

@@ -3,15 +3,15 @@ package dev.weir.database;
 import dev.weir.contracts.query.Origin;
 
 /**
- * Who or what reads a table.
+ * The aggregated reads of a table by one user from one origin.
  *
- * @param principal the id of the user
- * @param origin what it was for
- * @param object name of the dashboard, notebook or report, {@code namespace/name}; empty for a
- *     person
- * @param sql the statement, cut; empty where all of them are counted together
- * @param uses how often
- * @param lastEpochMillis the last time
+ * @param principal ID of the user
+ * @param origin the kind of origin
+ * @param object {@code namespace/name} of the dashboard, notebook or report; empty for ad hoc
+ *     queries
+ * @param sql the truncated statement; empty if the count covers all statements
+ * @param uses number of reads
+ * @param lastEpochMillis time of the last read
  */
 public record TableReader(
     String principal,

@@ -22,11 +22,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who reads which table, added up from the logs of gateways: each use once, whichever web server
- * does it. Bounded by age and by number. Thread-safe.
+ * Aggregates table usage from the gateways' logs. Each entry is counted once, whichever web server
+ * collects it. Bounded by age and by number of rows. Thread-safe.
  */
 public final class TableUseRepository {
-  /** Uses are kept so long. */
+  /** Retention period of usage data. */
   public static final Duration KEPT = Duration.ofDays(30);
 
   private static final int READERS_MAX = 200_000;
@@ -41,7 +41,7 @@ public final class TableUseRepository {
     this.database = database;
   }
 
-  /** By id of a gateway's log, the number of the last use that was added up. */
+  /** Returns the sequence number of the last aggregated entry, by gateway log ID. */
   public Map<String, Long> findKnown() {
     Map<String, Long> known = new HashMap<>();
     database
@@ -56,9 +56,10 @@ public final class TableUseRepository {
   }
 
   /**
-   * Adds up what is new in a log, unless somebody else has done so meanwhile.
+   * Aggregates the new entries of a log, unless another web server already has.
    *
-   * @param known the number after which the log was asked for; 0: from its beginning
+   * @param known the sequence number after which the entries were requested; 0 for the start of the
+   *     log
    */
   public void add(TableUseLog log, long known) {
     if (log.uses().isEmpty()) {
@@ -70,7 +71,8 @@ public final class TableUseRepository {
       boolean unused =
           database.transact(
               connection -> {
-                // The row is locked from here on: who comes later finds that the log was read.
+                // This locks the row, so a concurrent collector finds that the entries are already
+                // aggregated.
                 int taken =
                     known == 0
                         ? Statements.update(
@@ -100,9 +102,9 @@ public final class TableUseRepository {
   }
 
   /**
-   * What is counted together.
+   * The grouping key of a usage count.
    *
-   * @param sql of a table's statements; empty where all of a day are counted together
+   * @param sql the statement, for per-statement counts; empty for daily totals
    */
   private record Reader(
       String tenant,
@@ -124,8 +126,7 @@ public final class TableUseRepository {
   }
 
   private static void add(Connection connection, List<TableUse> uses) throws SQLException {
-    // In the same order on every web server: two that lock the same rows must not wait for each
-    // other.
+    // Lock rows in the same order on every web server, to avoid deadlocks.
     Map<Reader, Count> counts = new TreeMap<>(Comparator.comparing(Reader::toString));
     for (TableUse logged : uses) {
       TableUse use = StorableUses.of(logged);
@@ -164,7 +165,10 @@ public final class TableUseRepository {
     }
   }
 
-  /** Other names, as those of jobs, are new each time. */
+  /**
+   * Returns the name of a stored object. Other names, such as job IDs, are unique per run and are
+   * not aggregated.
+   */
   private static String objectOf(Origin origin) {
     boolean kept =
         switch (origin.kind()) {
@@ -224,7 +228,7 @@ public final class TableUseRepository {
     Statements.update(connection, "DELETE FROM use_log WHERE read_at < ?", oldest);
   }
 
-  /** Who has read a table since; the most frequent first. */
+  /** Lists the readers of a table since the given time, most frequent first. */
   public List<TableReader> listReaders(String tenant, String relation, long sinceEpochMillis) {
     return database.transact(
         connection ->
@@ -240,9 +244,9 @@ public final class TableUseRepository {
   }
 
   /**
-   * Statements that have read a table since; the most frequent first.
+   * Lists the statements that read a table since the given time, most frequent first.
    *
-   * @param principal whose; null: everybody's
+   * @param principal the user to filter by; null for all users
    */
   public List<TableReader> listQueries(
       String tenant,
@@ -278,7 +282,10 @@ public final class TableUseRepository {
         row.getLong(6));
   }
 
-  /** Update, or insert when there is nothing to update, as a part of a transaction. */
+  /**
+   * Upserts a row within the caller's transaction: runs the update, then the insert if no row
+   * matched.
+   */
   static void put(Connection connection, String update, String insert, @Nullable Object... values)
       throws SQLException {
     if (Statements.update(connection, update, values) == 0) {
@@ -286,13 +293,13 @@ public final class TableUseRepository {
     }
   }
 
-  /** Stands for all of the names together. */
+  /** Returns a row ID derived from all the names, as their SHA-256 hash. */
   static String id(String... names) {
     try {
       byte[] text = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.weir.database;
 
 /**
- * A notebook whose document has edits that the stored notebook lacks.
+ * A notebook whose document has edits that are not saved yet.
  *
- * @param lastEdit of its document
- * @param editor the id of the user who made that edit
+ * @param lastEdit number of the document's latest edit
+ * @param editor ID of the user who made that edit
  */
 public record UnsavedNotebook(String tenant, String slug, long lastEdit, String editor) {}

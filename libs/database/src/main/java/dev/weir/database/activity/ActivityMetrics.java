@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The metrics of the buffers of the audit log and the query history. */
+/** Exports metrics for the write buffers of the audit log and the query history. */
 public final class ActivityMetrics extends Collector {
   private final Map<String, BatchWriter<?>> writers;
 
@@ -20,12 +20,13 @@ public final class ActivityMetrics extends Collector {
     GaugeMetricFamily pending =
         new GaugeMetricFamily(
             "weir_activity_pending",
-            "Entries of the audit log and the query history that wait for the metadata DB.",
+            "Audit log and query history entries that are waiting to be written to the "
+                + "metadata DB.",
             List.of("log"));
     CounterMetricFamily dropped =
         new CounterMetricFamily(
             "weir_activity_dropped",
-            "Entries of the audit log and the query history that could not be stored.",
+            "Audit log and query history entries that could not be stored.",
             List.of("log"));
     writers.forEach(
         (log, writer) -> {
