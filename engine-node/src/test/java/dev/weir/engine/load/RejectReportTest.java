@@ -10,12 +10,12 @@ class RejectReportTest {
   @TempDir Path folder;
 
   @Test
-  void shouldRefuseTheFileBeyondTheLimit() throws Exception {
+  void shouldFailTheLoadBeyondTheRejectLimit() throws Exception {
     RejectReport report = new RejectReport(folder.resolve("rejects"), 2);
-    report.add(2, "a", "'x' is no BIGINT", "x,1");
+    report.add(2, "a", "'x' is not a valid BIGINT", "x,1");
     report.add(5, "", "there are 3 values for 2 columns", "1,2,3");
 
-    Thrown.by(() -> report.add(9, "a", "'y' is no BIGINT", "y,1"))
+    Thrown.by(() -> report.add(9, "a", "'y' is not a valid BIGINT", "y,1"))
         .has(ErrorCode.BAD_INPUT_FILE)
         .says("more than 2 rows")
         .says("line 9");

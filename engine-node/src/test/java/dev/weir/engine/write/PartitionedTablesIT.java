@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tables whose files are split by the values of their rows. */
+/** Tests writes to partitioned tables. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PartitionedTablesIT {
@@ -57,7 +57,7 @@ class PartitionedTablesIT {
     return files;
   }
 
-  /** Partitions of the table's files, each once. */
+  /** Returns the distinct partitions of the table's files. */
   private List<String> partitions(String table) throws IOException {
     TreeSet<String> partitions = new TreeSet<>();
     for (FileScanTask file : files(table)) {
@@ -122,7 +122,7 @@ class PartitionedTablesIT {
     assertThat(db.rows(answer)).isEqualTo(before);
   }
 
-  /** By Iceberg's own parser of values and its own transforms. */
+  /** Verifies the partitions with Iceberg's own value parser and transforms. */
   private void assertEachRowIsInItsPartition() throws Exception {
     Table table = db.table("every");
     try (var duck = DriverManager.getConnection("jdbc:duckdb:");
@@ -180,7 +180,7 @@ class PartitionedTablesIT {
   }
 
   @Test
-  void shouldSayHowATableIsSplit() throws Exception {
+  void shouldDescribeThePartitioning() throws Exception {
     db.run(
         "CREATE TABLE described (id BIGINT, at TIMESTAMP, \"od d\" VARCHAR, PRIMARY KEY (id))"
             + " PARTITIONED BY (days(at), bucket(id, 16), \"od d\")");
@@ -193,7 +193,7 @@ class PartitionedTablesIT {
   }
 
   @Test
-  void shouldRefuseWhatCannotSplitATable() {
+  void shouldRejectInvalidPartitioning() {
     Thrown.by(() -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (day(id))"))
         .has(ErrorCode.TYPE_MISMATCH)
         .says("day of id");
@@ -207,7 +207,7 @@ class PartitionedTablesIT {
   }
 
   @Test
-  void shouldRefuseTooManyPartitions() throws Exception {
+  void shouldRejectTooManyPartitions() throws Exception {
     db.run("CREATE TABLE fine (id BIGINT PRIMARY KEY) PARTITION BY (id)");
     Thrown.by(() -> db.run("INSERT INTO fine SELECT range FROM range(2001)"))
         .has(ErrorCode.BAD_REQUEST)
@@ -216,7 +216,7 @@ class PartitionedTablesIT {
   }
 
   @Test
-  void shouldFollowAPartitioningThatChanged() throws Exception {
+  void shouldFollowPartitionEvolution() throws Exception {
     db.run("CREATE TABLE moved (id BIGINT PRIMARY KEY, region VARCHAR)");
     db.run("INSERT INTO moved VALUES (1, 'north'), (2, 'south'), (3, 'north')");
     db.table("moved").updateSpec().addField("region").commit();

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What principals with row filters and column masks can change, and what they cannot learn. */
+/**
+ * Tests which rows principals with row filters and column masks can change, and that hidden data
+ * does not leak.
+ */
 class PolicyWritesIT {
   private static final Caller NORA = caller("nora");
   private static final Caller SAM = caller("sam");
@@ -81,7 +84,7 @@ class PolicyWritesIT {
   }
 
   @Test
-  void shouldChangeOnlyRowsThatAreSeen() throws Exception {
+  void shouldChangeOnlyVisibleRows() throws Exception {
     assertThat(db.runAs(NORA, "UPDATE t SET salary = salary + 1").affectedRows()).isEqualTo(2);
     assertThat(db.runAs(SAM, "UPDATE t SET salary = 0 WHERE id < 100").affectedRows()).isEqualTo(1);
     assertThat(db.runAs(NORA, "UPDATE t SET salary = 7 WHERE id = 3").affectedRows()).isZero();
@@ -94,7 +97,7 @@ class PolicyWritesIT {
   }
 
   @Test
-  void shouldLeaveOnlyRowsThatAreSeen() throws Exception {
+  void shouldWriteOnlyVisibleRows() throws Exception {
     assertRefused(NORA, "UPDATE t SET region = 'south' WHERE id = 1");
     assertRefused(NORA, "UPDATE t SET region = NULL");
     assertThat(db.runAs(BOTH, "UPDATE t SET region = 'south' WHERE id = 1").affectedRows())
@@ -125,12 +128,12 @@ class PolicyWritesIT {
         "INSERT OR REPLACE INTO t VALUES (1, 'north', 1)",
         "TRUNCATE t",
       })
-  void shouldNotTouchHiddenRowsUnseen(String sql) {
+  void shouldNotReplaceOrTruncateHiddenRows(String sql) {
     assertRefused(NORA, sql);
   }
 
   @Test
-  void shouldNotLoadRowsThatAreHidden() throws Exception {
+  void shouldNotLoadRowsThatWouldBeHidden() throws Exception {
     assertRefused(NORA, "COPY t FROM '" + upload(NORA) + "'");
     assertRefused(NORA, "COPY t FROM '" + upload(NORA) + "' (ON_CONFLICT replace)");
     assertRefused(MASKED, "COPY t FROM '" + upload(MASKED) + "' (ON_CONFLICT replace)");
@@ -146,7 +149,7 @@ class PolicyWritesIT {
   }
 
   @Test
-  void shouldNotGiveAwayHiddenRowsOrMaskedValues() throws Exception {
+  void shouldNotLeakHiddenRowsOrMaskedValues() throws Exception {
     db.runAs(NORA, "INSERT INTO copy SELECT * FROM t");
     assertThat(db.rows("SELECT id FROM copy ORDER BY id")).containsExactly("1", "2");
     db.run("DELETE FROM copy");
@@ -171,20 +174,20 @@ class PolicyWritesIT {
         "DELETE FROM t",
         "INSERT OR REPLACE INTO t VALUES (1, 'north', 1)",
       })
-  void shouldNotChangeWhatIsMasked(String sql) {
+  void shouldNotModifyATableWithMaskedColumns(String sql) {
     assertRefused(MASKED, sql);
   }
 
   @Test
-  void shouldCloseTheTableWhenAFilterCannotBeUsed() {
+  void shouldDenyAccessWhenARowFilterIsInvalid() {
     assertRefused(BROKEN, "INSERT INTO t VALUES (5, 'north', 1)");
     assertRefused(BROKEN, "UPDATE t SET salary = 1");
     assertRefused(BROKEN, "DELETE FROM t WHERE id = 1");
   }
 
-  /** A value that fails to convert is in no message when it is of a row that is hidden. */
+  /** A conversion error must not reveal a value from a hidden row. */
   @Test
-  void shouldNotTellOfHiddenValuesInFailures() throws Exception {
+  void shouldNotLeakHiddenValuesInErrors() throws Exception {
     db.run("UPDATE t SET region = 'south' WHERE id = 4");
     for (String sql :
         List.of(

@@ -35,7 +35,7 @@ class RowChangesIT {
     db.run("INSERT INTO t SELECT range, 'b' || range, NULL FROM range(1000, 1100)");
   }
 
-  /** The database in its store, which differs between classes. */
+  /** Creates the database. Subclasses use another store. */
   TestingStatements connect(Path root) throws IOException {
     return new TestingStatements(root);
   }
@@ -46,7 +46,7 @@ class RowChangesIT {
   }
 
   @Test
-  void shouldDeleteAndTouchOnlyFilesWithSuchRows() throws Exception {
+  void shouldRewriteOnlyFilesWithDeletedRows() throws Exception {
     List<String> before = files();
 
     assertThat(db.run("DELETE FROM t WHERE id BETWEEN 10 AND 19 OR v = 'a50'").affectedRows())
@@ -57,7 +57,7 @@ class RowChangesIT {
   }
 
   @Test
-  void shouldDropFileWhoseRowsAllGo() throws Exception {
+  void shouldDropAFileWhoseRowsAreAllDeleted() throws Exception {
     db.run("DELETE FROM t AS x WHERE x.id >= (SELECT max(id) - 99 FROM t)");
 
     assertThat(files()).hasSize(1);
@@ -85,7 +85,7 @@ class RowChangesIT {
   }
 
   @Test
-  void shouldChangeKeysButNotIntoOthers() throws Exception {
+  void shouldUpdateKeysUnlessTheyCollide() throws Exception {
     db.run("UPDATE t SET id = id + 1 WHERE id < 99 AND id >= 90 OR id = 99");
     assertThat(db.rows("SELECT id FROM t WHERE id BETWEEN 89 AND 101 ORDER BY id"))
         .containsExactly("89", "91", "92", "93", "94", "95", "96", "97", "98", "99", "100");
@@ -102,7 +102,7 @@ class RowChangesIT {
   }
 
   @Test
-  void shouldPlaceErrors() {
+  void shouldReportErrorPositions() {
     Thrown.by(() -> db.run("UPDATE t SET v = 'x',\n n = nope + 1 WHERE id = 1"))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .at(2, 6);
@@ -128,7 +128,7 @@ class RowChangesIT {
   }
 
   @Test
-  void shouldSerialiseConcurrentChanges() throws Exception {
+  void shouldSerializeConcurrentChanges() throws Exception {
     db.run("CREATE TABLE c (id INTEGER PRIMARY KEY, v INTEGER)");
     db.run("INSERT INTO c VALUES (1, 0)");
     int writers = 3;
@@ -193,7 +193,7 @@ class RowChangesIT {
     assertThat(db.leftovers()).isEmpty();
   }
 
-  /** Data files of the table, by their least key. */
+  /** Returns the table's data files, ordered by their lowest key. */
   private List<String> files() throws IOException {
     Map<Integer, String> files = new TreeMap<>();
     try (CloseableIterable<FileScanTask> planned =

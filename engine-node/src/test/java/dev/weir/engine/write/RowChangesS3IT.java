@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The same over a bucket. */
+/** Runs the UPDATE and DELETE tests against an S3 bucket. */
 class RowChangesS3IT extends RowChangesIT {
   private static TestingBucket bucket;
 

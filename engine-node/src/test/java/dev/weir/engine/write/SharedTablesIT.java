@@ -29,9 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tables whose rows Weir changes after other engines have deleted some without rewriting the files.
- */
+/** Tests Weir's writes to tables in which other engines have deleted rows with delete files. */
 @Timeout(120)
 class SharedTablesIT {
   @TempDir Path folder;
@@ -65,7 +63,9 @@ class SharedTablesIT {
     return files;
   }
 
-  /** Deletes rows 0, 1 and 2 of the first file in the way that tables of that version have. */
+  /**
+   * Deletes rows 0, 1 and 2 of the first file, using the delete format of the given table version.
+   */
   private void deleteThree(int version) throws IOException {
     if (version == 2) {
       deletes.byPosition("t", files().getFirst(), List.of(0L, 1L));
@@ -81,7 +81,7 @@ class SharedTablesIT {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldKeepDeletedRowsDeletedWhateverItWrites(int version) throws Exception {
+  void shouldNotResurrectDeletedRows(int version) throws Exception {
     create(version, 10);
     deleteThree(version);
     assertThat(deleteFiles()).isNotEqualTo("0");
@@ -130,7 +130,7 @@ class SharedTablesIT {
   }
 
   @Test
-  void shouldKeepWhichRowItIsAndWhenItWasLastChanged() throws Exception {
+  void shouldPreserveRowLineage() throws Exception {
     create(3, 4);
     db.run("INSERT INTO t SELECT range, 'v' || range FROM range(10, 14)");
     assertThat(history())
@@ -147,7 +147,7 @@ class SharedTablesIT {
     assertThat(history()).isEqualTo(changed);
   }
 
-  /** Trino and most others make tables without one. */
+  /** Trino and most other engines create tables without a primary key. */
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void shouldChangeRowsOfATableWithoutAKey(int version) throws Exception {
@@ -174,9 +174,7 @@ class SharedTablesIT {
     assertThat(db.rows("SELECT count(*) FROM t")).containsExactly("1");
   }
 
-  /**
-   * Of each row its key, its number and the commit that last changed it, as Iceberg defines them.
-   */
+  /** Returns each row's key, row ID and last updated sequence number, as Iceberg defines them. */
   private List<String> history() throws Exception {
     Map<Long, String> rows = new TreeMap<>();
     try (var duck = DriverManager.getConnection("jdbc:duckdb:");
@@ -204,7 +202,7 @@ class SharedTablesIT {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "2, 2", "3, 3"})
-  void shouldAgreeWithAModelWhoeverWrites(int version, int seed) throws Exception {
+  void shouldMatchAModelWithMixedWriters(int version, int seed) throws Exception {
     Random random = new Random(seed);
     create(version, 20);
     Map<Long, String> model = new TreeMap<>();
@@ -290,7 +288,7 @@ class SharedTablesIT {
     } else {
       deletes.byPosition("t", file, List.of(row));
     }
-    // Which row that was is what the table lacks now: at most one.
+    // The deleted row, if any, is the one now missing from the table.
     List<String> left = db.rows("SELECT id FROM t");
     List<String> gone = live.stream().filter(id -> !left.contains(id)).toList();
     assertThat(gone).hasSizeLessThan(2);

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A key is in one row group of one file of each write. */
+/**
+ * Tests that each write produces sorted files, so that a key falls in only one row group of one
+ * file.
+ */
 @Timeout(60)
 class SortedFilesIT {
   @ParameterizedTest
@@ -47,7 +50,7 @@ class SortedFilesIT {
   }
 
   @Test
-  void shouldCutTablesWithAColumnThatIsCalledLikeARowsNumber(@TempDir Path root) throws Exception {
+  void shouldSplitTablesWithAColumnNamedFileRowNumber(@TempDir Path root) throws Exception {
     try (TestingNode node = TestingNode.withStatements(root)) {
       node.administer(
           "CREATE TABLE t (id BIGINT PRIMARY KEY, file_row_number BIGINT, u UUID)"

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables whose snapshots name files that are not theirs, as any client can commit them. */
+/**
+ * Tests tables whose snapshots reference files outside their location, which any Iceberg client can
+ * commit.
+ */
 class StrangeFilesIT {
   @TempDir Path folder;
   private TestingStatements db;
@@ -54,7 +57,7 @@ class StrangeFilesIT {
     }
   }
 
-  /** A file with the statistics of one that is there, at another place. */
+  /** Appends a file at {@code location} with the statistics of an existing file. */
   private void append(String location) throws IOException {
     DataFile real = fileOf("secret");
     Table mine = db.table("mine");
@@ -106,7 +109,7 @@ class StrangeFilesIT {
         "MINE",
         "x.parquet",
       })
-  void shouldRefuseFilesOutsideOfTheTable(String location) throws Exception {
+  void shouldRejectFilesOutsideTheTable(String location) throws Exception {
     String mine = db.table("mine").location();
     try (UncalledHost host = new UncalledHost()) {
       append(
@@ -118,7 +121,7 @@ class StrangeFilesIT {
   }
 
   @Test
-  void shouldRefuseTheFileOfAnotherTable() throws Exception {
+  void shouldRejectAFileOfAnotherTable() throws Exception {
     append(fileOf("secret").location());
     assertRefused();
   }
@@ -143,7 +146,7 @@ class StrangeFilesIT {
   }
 
   @Test
-  void shouldReadTheSnapshotBefore() throws Exception {
+  void shouldReadThePreviousSnapshot() throws Exception {
     long good = db.table("mine").currentSnapshot().snapshotId();
     append("/etc/passwd");
     assertRefused();

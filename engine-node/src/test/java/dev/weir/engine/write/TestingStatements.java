@@ -32,7 +32,7 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** Statements over the engine's sessions and a real object store. */
+/** Runs statements in the engine's sessions against a real object store. */
 public final class TestingStatements implements AutoCloseable {
   public static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
 
@@ -47,14 +47,14 @@ public final class TestingStatements implements AutoCloseable {
   }
 
   /**
-   * @param change of the settings of writing
+   * @param change adjusts the write configuration
    */
   public TestingStatements(Path root, UnaryOperator<WriteConfig> change) throws IOException {
     this(root, new TestingEngine(root), change);
   }
 
   /**
-   * @param engine closed with this
+   * @param engine closed when this object is closed
    */
   public TestingStatements(Path root, TestingEngine engine, UnaryOperator<WriteConfig> change)
       throws IOException {
@@ -169,12 +169,12 @@ public final class TestingStatements implements AutoCloseable {
     return new QueryContext(UUID.randomUUID().toString(), request, now, now.plusSeconds(120));
   }
 
-  /** Rows of a query, values joined by commas. */
+  /** Returns the rows of a query, each with its values joined by commas. */
   public List<String> rows(String sql) {
     return engine.rows(sql);
   }
 
-  /** Data files that no table names, and files in the making. */
+  /** Returns the staging files, and the data files that no table references. */
   public List<String> leftovers() throws IOException {
     ObjectStore store = engine.warehouse().store();
     List<String> named =

@@ -8,7 +8,7 @@ import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** What a failure must say. */
+/** Fluent assertions on a WeirException. */
 public final class Thrown {
   private final WeirException failure;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** INSERT … ON CONFLICT. */
+/** Tests INSERT … ON CONFLICT. */
 class UpsertIT {
   @TempDir static Path folder;
   private static TestingStatements db;
@@ -32,7 +32,7 @@ class UpsertIT {
   }
 
   @Test
-  void shouldUpdateRowsThatAreThereAndAddTheOthers() throws Exception {
+  void shouldUpdateExistingRowsAndInsertNewOnes() throws Exception {
     db.run(
         "CREATE TABLE hits (page VARCHAR, day DATE, n BIGINT, note VARCHAR, PRIMARY KEY (page,"
             + " day))");
@@ -53,7 +53,7 @@ class UpsertIT {
   }
 
   @Test
-  void shouldUpdateOnlyRowsThatTheConditionIsTrueFor() throws Exception {
+  void shouldUpdateOnlyRowsThatMatchTheCondition() throws Exception {
     db.run("CREATE TABLE best (id INTEGER PRIMARY KEY, score DOUBLE)");
     db.run("INSERT INTO best VALUES (1, 5.5), (2, 9)");
 
@@ -66,7 +66,7 @@ class UpsertIT {
   }
 
   @Test
-  void shouldLeaveRowsThatAreThereAlone() throws Exception {
+  void shouldLeaveExistingRowsUnchanged() throws Exception {
     db.run("CREATE TABLE kept (id BIGINT PRIMARY KEY, s VARCHAR)");
     assertThat(db.run("INSERT INTO kept VALUES (1, 'a') ON CONFLICT DO NOTHING").affectedRows())
         .isEqualTo(1);
@@ -80,7 +80,7 @@ class UpsertIT {
   }
 
   @Test
-  void shouldLoseNoUpdateToAnother() throws Exception {
+  void shouldNotLoseConcurrentUpdates() throws Exception {
     db.run("CREATE TABLE counter (id INTEGER PRIMARY KEY, n BIGINT)");
     String sql = "INSERT INTO counter VALUES (1, 1) ON CONFLICT DO UPDATE SET n = n + 1";
     Callable<Long> add = () -> db.run(sql).affectedRows();
@@ -96,7 +96,7 @@ class UpsertIT {
   }
 
   @Test
-  void shouldSayWhatItCannotDo() throws Exception {
+  void shouldRejectUnsupportedConflictClauses() throws Exception {
     db.run("CREATE TABLE strict (id INTEGER PRIMARY KEY, s VARCHAR)");
     String insert = "INSERT INTO strict VALUES (1, 'a') ON CONFLICT ";
     for (String end :

@@ -12,9 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every {@link ObjectStore} takes as a key and location; part of its contract suite. */
+/**
+ * The keys and locations that every {@link ObjectStore} must accept or reject. Part of the contract
+ * suite.
+ */
 interface KeyContract {
-  /** The empty store under test. */
+  /** Returns the empty store under test. */
   ObjectStore emptyStore();
 
   static List<String> oddKeys() {
@@ -33,7 +36,7 @@ interface KeyContract {
 
   @ParameterizedTest
   @MethodSource("oddKeys")
-  default void shouldKeepObjectsWithOddNames(String key) throws IOException {
+  default void shouldStoreObjectsWithUnusualKeys(String key) throws IOException {
     emptyStore().put(key, "odd".getBytes(UTF_8), PutCondition.IF_ABSENT);
 
     assertThat(emptyStore().readRange(key, 0, 100)).isEqualTo("odd".getBytes(UTF_8));
@@ -64,7 +67,7 @@ interface KeyContract {
 
   @ParameterizedTest
   @MethodSource("wrongKeys")
-  default void shouldRefuseWhatIsNotAKey(String key) {
+  default void shouldRejectInvalidKeys(String key) {
     assertRefused(() -> emptyStore().head(key));
     assertRefused(() -> emptyStore().put(key, new byte[1], PutCondition.NONE));
     assertRefused(() -> emptyStore().putFile(key, Path.of("source"), PutCondition.NONE));
@@ -80,7 +83,7 @@ interface KeyContract {
   }
 
   @Test
-  default void shouldRefuseLocationsOutsideTheStore() {
+  default void shouldRejectLocationsOutsideTheStore() {
     String inside = emptyStore().locationOf("a/b");
     String base = inside.substring(0, inside.length() - "a/b".length());
 

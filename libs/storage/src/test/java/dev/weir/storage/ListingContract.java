@@ -8,22 +8,26 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link ObjectStore} must do when it lists; part of {@link ObjectStoreContractTest}.
+ * The listing behavior required of every {@link ObjectStore}. Part of {@link
+ * ObjectStoreContractTest}.
  */
 public interface ListingContract {
-  /** Where a folder, a file beside it and names around the slash could get out of order. */
+  /**
+   * Returns sorted keys that are easy to misorder: directories, sibling files and characters that
+   * sort near the slash.
+   */
   default List<String> sorted() {
     return List.of(
         "a!", "a-b/1", "a-b/2", "a.b", "a/b", "a/b.c/d", "a/c/1", "a/c/2", "a/é", "a0", "b", "z",
-        "\uffee", // before the emoji in UTF-8, behind it in UTF-16
+        "\uffee", // sorts before the emoji in UTF-8, but after it in UTF-16
         "😀");
   }
 
-  /** The empty store under test. */
+  /** Returns the empty store under test. */
   ObjectStore emptyStore();
 
   @Test
-  default void shouldListInTheOrderOfUtf8() throws IOException {
+  default void shouldListInUtf8Order() throws IOException {
     putSorted();
 
     assertThat(keys("", "", 1000)).containsExactlyElementsOf(sorted());
@@ -45,7 +49,7 @@ public interface ListingContract {
   }
 
   @Test
-  default void shouldStartBehindAKeyThatIsNotThere() throws IOException {
+  default void shouldStartAfterAMissingKey() throws IOException {
     putSorted();
 
     assertThat(keys("", "a/b.", 2)).containsExactly("a/b.c/d", "a/c/1");
@@ -56,7 +60,7 @@ public interface ListingContract {
   }
 
   @Test
-  default void shouldListWhatStartsWithAPrefix() throws IOException {
+  default void shouldListByPrefix() throws IOException {
     putSorted();
 
     assertThat(keys("a/", "", 10)).containsExactly("a/b", "a/b.c/d", "a/c/1", "a/c/2", "a/é");
@@ -69,7 +73,7 @@ public interface ListingContract {
   }
 
   @Test
-  default void shouldListWhatIsKnownOfObjects() throws IOException {
+  default void shouldListObjectMetadata() throws IOException {
     ObjectInfo put = emptyStore().put("k", new byte[7], PutCondition.NONE);
 
     ObjectInfo listed = emptyStore().list("", "", 1).getFirst();

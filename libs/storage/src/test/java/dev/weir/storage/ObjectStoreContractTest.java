@@ -27,16 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every {@link ObjectStore} must do. A store's test inherits it and opens an empty store. */
+/**
+ * The contract suite for {@link ObjectStore}. Each implementation's test extends it and supplies an
+ * empty store.
+ */
 public abstract class ObjectStoreContractTest implements ListingContract, KeyContract {
   @TempDir protected Path scratch;
 
   protected ObjectStore store;
 
-  /** A new, empty store. */
+  /** Opens a new, empty store. */
   protected abstract ObjectStore openEmptyStore() throws Exception;
 
-  /** Bytes of an object that the store does not write in one piece. */
+  /** Returns an object size that the store does not write in one piece. */
   protected abstract int largeObjectBytes();
 
   @Override
@@ -55,7 +58,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldReadBackWhatWasPut() throws IOException {
+  void shouldReadBackAStoredObject() throws IOException {
     // Given
     byte[] content = random(100_000);
 
@@ -72,7 +75,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldKeepAnEmptyObject() throws IOException {
+  void shouldStoreAnEmptyObject() throws IOException {
     store.put("empty", new byte[0], PutCondition.NONE);
 
     assertThat(store.head("empty").orElseThrow().size()).isZero();
@@ -81,7 +84,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldSayThatAnObjectIsMissing() throws IOException {
+  void shouldReportAMissingObject() throws IOException {
     assertThat(store.head("nothing/here")).isEmpty();
     assertThatThrownBy(() -> store.readRange("nothing/here", 0, 1))
         .isInstanceOf(NoSuchFileException.class)
@@ -149,7 +152,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldLoseNoUpdateThatAnEtagGuards() throws Exception {
+  void shouldNotLoseUpdatesGuardedByAnEtag() throws Exception {
     // Given
     store.put("counter", bytes("0"), PutCondition.NONE);
     int writers = 4;
@@ -192,7 +195,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldMoveAFileIn() throws IOException {
+  void shouldMoveAFileIntoTheStore() throws IOException {
     Path file = Files.write(scratch.resolve("moved.bin"), bytes("moved"));
 
     store.moveFile("moved", file, PutCondition.NONE);
@@ -237,7 +240,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldForgetAnAbortedUpload(boolean large) throws IOException {
+  void shouldDiscardAnAbortedUpload(boolean large) throws IOException {
     ObjectStore.Upload upload = store.create("gone", PutCondition.NONE);
     upload.write(random(large ? largeObjectBytes() : 10));
 
@@ -249,7 +252,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldRefuseAnUploadWhoseKeyWasTakenMeanwhile(boolean large) throws IOException {
+  void shouldRejectAnUploadWhoseKeyWasCreatedConcurrently(boolean large) throws IOException {
     // Given
     ObjectStore.Upload upload = store.create("k", PutCondition.IF_ABSENT);
     upload.write(random(large ? largeObjectBytes() : 10));
@@ -272,7 +275,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldPutWhereAFolderWasEmptied() throws IOException {
+  void shouldPutIntoAnEmptiedDirectory() throws IOException {
     store.put("a/b/c", bytes("1"), PutCondition.NONE);
     store.delete(List.of("a/b/c"));
 
@@ -282,7 +285,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
   }
 
   @Test
-  void shouldRefuseNegativeRangesAndPagesOutOfBounds() {
+  void shouldRejectNegativeRangesAndInvalidPageSizes() {
     assertThatThrownBy(() -> store.readRange("k", -1, 1))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> store.readRange("k", 0, -1))
@@ -292,7 +295,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
     assertThatThrownBy(() -> store.list("", "", 1001)).isInstanceOf(IllegalArgumentException.class);
   }
 
-  /** Servers keep times by the second, so those may differ a little. */
+  /** Servers store timestamps with a precision of one second, so the times may differ slightly. */
   private void assertPresent(ObjectInfo expected) throws IOException {
     ObjectInfo present = store.head(expected.key()).orElseThrow();
     assertThat(present.size()).isEqualTo(expected.size());
@@ -316,7 +319,7 @@ public abstract class ObjectStoreContractTest implements ListingContract, KeyCon
         store.put(key, bytes(Integer.toString(value + 1)), PutCondition.ifMatch(seen.etag()));
         return;
       } catch (PreconditionFailedException lost) {
-        // Somebody else was first: again, from what they wrote.
+        // Lost the race: retry with the new value.
       }
     }
   }

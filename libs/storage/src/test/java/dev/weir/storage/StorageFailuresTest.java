@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StorageFailuresTest {
   @Test
-  void shouldGiveEachFailureItsCode() {
+  void shouldMapEachFailureToItsCode() {
     assertThat(codeOf(new DiskFullException("k", new IOException("full"))))
         .isEqualTo(ErrorCode.DISK_FULL);
     assertThat(codeOf(new NoSuchFileException("k"))).isEqualTo(ErrorCode.CORRUPT_DATA_FILE);
@@ -23,7 +23,7 @@ class StorageFailuresTest {
   }
 
   @Test
-  void shouldLookThroughCausesAndKeepCodes() {
+  void shouldSearchCausesAndPreserveCodes() {
     IOException full = new DiskFullException("k", new IOException("full"));
     WeirException coded = new WeirException(ErrorCode.CANCELLED, "cancelled");
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A disk in memory that really fills up, and whose size can be changed while it is in use. */
+/** An in-memory file system that really fills up and can be resized while in use. */
 public final class TestingDisk implements AutoCloseable {
   private static final int PAGE_BYTES = 4096;
   private static final int RESIZE_ATTEMPTS = 3;
@@ -17,9 +17,7 @@ public final class TestingDisk implements AutoCloseable {
     this.folder = folder;
   }
 
-  /**
-   * Mounts a disk at {@code folder}, which is made. Where that cannot be done the test is skipped.
-   */
+  /** Creates {@code folder} and mounts a disk there. Skips the test if mounting is not possible. */
   public static TestingDisk mount(Path folder, long bytes) throws IOException {
     Files.createDirectories(folder);
     assumeTrue(
@@ -28,18 +26,18 @@ public final class TestingDisk implements AutoCloseable {
     return new TestingDisk(folder);
   }
 
-  /** Where it is mounted. */
+  /** Returns the mount point. */
   public Path folder() {
     return folder;
   }
 
-  /** Makes the disk so small, or so large, that {@code bytes} are free. */
+  /** Resizes the disk so that {@code bytes} are free. */
   public void leaveFree(long bytes) throws IOException {
     var store = Files.getFileStore(folder);
-    // The kernel refuses a size below the used space, which a background writer may have raised.
+    // The kernel rejects a size below the used space, which a background writer may have increased.
     for (int attempt = 0; attempt < RESIZE_ATTEMPTS; attempt++) {
       long used = store.getTotalSpace() - store.getUnallocatedSpace();
-      // A size of nothing would mean no limit.
+      // A size of 0 would mean no limit.
       long size = Math.max(PAGE_BYTES, used + bytes);
       if (run("mount", "-o", "remount,size=" + size, folder.toString()) == 0) {
         return;
@@ -48,7 +46,7 @@ public final class TestingDisk implements AutoCloseable {
     throw new IOException("the disk cannot be resized to leave " + bytes + " bytes free");
   }
 
-  /** From now on nothing can be written. */
+  /** Remounts the disk read-only. */
   public void makeReadOnly() throws IOException {
     if (run("mount", "-o", "remount,ro", folder.toString()) != 0) {
       throw new IOException("the disk cannot be made read-only");

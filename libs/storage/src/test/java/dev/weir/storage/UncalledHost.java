@@ -8,8 +8,8 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 
 /**
- * An address that input names and nobody may call, for tests of what is refused: a port of this
- * machine that the test itself listens at. Closing it fails when somebody has connected.
+ * A local listening port that must never be contacted, for testing that addresses in input are
+ * rejected. Closing it fails the test if it received a connection.
  */
 public final class UncalledHost implements AutoCloseable {
   private static final int CALLS_MAX = 50;
@@ -20,7 +20,7 @@ public final class UncalledHost implements AutoCloseable {
     socket = new ServerSocket(0, CALLS_MAX, InetAddress.getLoopbackAddress());
   }
 
-  /** The input with this address in the place of {@code @HOST@}, and its port in {@code @PORT@}. */
+  /** Replaces {@code @HOST@} in the input with this address, and {@code @PORT@} with its port. */
   public String in(String input) {
     String port = String.valueOf(socket.getLocalPort());
     return input.replace("@HOST@", "127.0.0.1:" + port).replace("@PORT@", port);

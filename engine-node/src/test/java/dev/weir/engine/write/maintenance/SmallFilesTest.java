@@ -75,20 +75,20 @@ class SmallFilesTest {
   }
 
   @Test
-  void shouldPutNearKeysTogetherUpToTheTarget() {
+  void shouldGroupAdjacentKeysUpToTheTargetSize() {
     assertThat(groups(file("a", 40, 9), file("b", 40, 1), file("c", 40, 5), file("d", 40, 7)))
         .containsExactly(List.of("b", "c"), List.of("d", "a"));
   }
 
   @Test
-  void shouldLeaveLargeFilesAndSingleOnesAlone() {
+  void shouldSkipLargeFilesAndSingleSmallFiles() {
     assertThat(groups()).isEmpty();
     assertThat(groups(file("a", 10, 1))).isEmpty();
     assertThat(groups(file("a", 75, 1), file("b", 500, 2), file("c", 10, 3))).isEmpty();
   }
 
   @Test
-  void shouldTakeFilesWithDeletedRowsHoweverLargeTheyAre() {
+  void shouldSelectFilesWithDeletesRegardlessOfSize() {
     assertThat(groups(file("a", 500, 1, deletes()), file("b", 10, 2), file("c", 10, 3)))
         .containsExactly(List.of("a"), List.of("b", "c"));
   }

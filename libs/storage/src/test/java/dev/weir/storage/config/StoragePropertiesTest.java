@@ -52,7 +52,7 @@ class StoragePropertiesTest {
   }
 
   @Test
-  void shouldListEveryWrongProperty() {
+  void shouldListEveryInvalidProperty() {
     assertInvalid(
         () ->
             StorageProperties.parse(
@@ -70,7 +70,7 @@ class StoragePropertiesTest {
   }
 
   @Test
-  void shouldListEveryWrongSetting() {
+  void shouldListEveryInvalidSetting() {
     assertInvalid(
         () ->
             ObjectStores.open(
@@ -98,7 +98,7 @@ class StoragePropertiesTest {
   }
 
   @Test
-  void shouldSayThatAFolderCannotBeUsed(@TempDir Path scratch) throws Exception {
+  void shouldReportAnUnusableDirectory(@TempDir Path scratch) throws Exception {
     Path file = Files.writeString(scratch.resolve("file"), "not a folder");
 
     assertThatThrownBy(() -> ObjectStores.open(StorageConfig.folder(file.toString())))

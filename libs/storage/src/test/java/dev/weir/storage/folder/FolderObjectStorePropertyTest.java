@@ -27,7 +27,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 
-/** Listing and range reads against a model: a sorted set of keys, and an array. */
+/** Compares listing and range reads with a model: a sorted set of keys and a byte array. */
 class FolderObjectStorePropertyTest {
   private Path root;
   private ObjectStore store;
@@ -108,7 +108,10 @@ class FolderObjectStorePropertyTest {
         .isEqualTo(Arrays.copyOfRange(content, from, content.length));
   }
 
-  /** Few characters, so that prefixes meet; a level ends in x or y so that no key is a folder. */
+  /**
+   * Uses a small alphabet so that prefixes overlap. The last segment ends in x or y, so that no key
+   * is a parent of another.
+   */
   @Provide
   Arbitrary<Set<String>> keys() {
     Arbitrary<String> level =

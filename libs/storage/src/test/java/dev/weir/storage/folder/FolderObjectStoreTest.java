@@ -38,7 +38,7 @@ class FolderObjectStoreTest extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldOfferTheObjectsFile() throws IOException {
+  void shouldExposeTheLocalPathOfAnObject() throws IOException {
     store.put("a/b", bytes("in place"), PutCondition.NONE);
 
     assertThat(store.localPath("a/b").orElseThrow()).hasContent("in place");
@@ -109,12 +109,12 @@ class FolderObjectStoreTest extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldRefuseAKeyThatIsTheFolderOfAnother() throws IOException {
+  void shouldRejectAKeyThatIsTheParentOfAnother() throws IOException {
     store.put("a/b", bytes("1"), PutCondition.NONE);
 
     assertThatThrownBy(() -> store.put("a", bytes("2"), PutCondition.NONE))
         .isInstanceOf(FileSystemException.class)
-        .hasMessageContaining("folder of other objects");
+        .hasMessageContaining("parent directory of other objects");
     assertThatThrownBy(() -> store.put("a/b/c", bytes("2"), PutCondition.NONE))
         .isInstanceOf(IOException.class);
     assertThat(store.head("a/b/c")).isEmpty();
@@ -122,7 +122,7 @@ class FolderObjectStoreTest extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldSweepOldTemporaryFilesAndKeepYoungOnes() throws IOException {
+  void shouldSweepOnlyOldTemporaryFiles() throws IOException {
     // Given
     Path temporary = root().resolve(".weir-store/tmp");
     Path old = Files.writeString(temporary.resolve("old.tmp"), "left by a killed process");
@@ -158,7 +158,7 @@ class FolderObjectStoreTest extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldRemoveFoldersThatBecomeEmpty() throws IOException {
+  void shouldRemoveDirectoriesThatBecomeEmpty() throws IOException {
     store.put("a/b/c/1", bytes("1"), PutCondition.NONE);
     store.put("a/2", bytes("2"), PutCondition.NONE);
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Conditions hold between processes that share a folder. */
+/** Tests that conditional puts are atomic across processes that share a directory. */
 class FolderRaceTest {
   private static final int PROCESSES = 3;
   private static final int KEYS = 40;
@@ -24,7 +24,7 @@ class FolderRaceTest {
   @TempDir Path root;
 
   @Test
-  void shouldHoldConditionsAcrossProcesses() throws Exception {
+  void shouldEnforcePreconditionsAcrossProcesses() throws Exception {
     // Given
     try (ObjectStore store = FolderObjectStore.open(root)) {
       store.put("counter", "0".getBytes(UTF_8), PutCondition.NONE);
@@ -62,7 +62,7 @@ class FolderRaceTest {
         .start();
   }
 
-  /** Runs in a process of its own and prints how many keys it was the first to create. */
+  /** Runs in a separate process and prints how many keys it was the first to create. */
   static final class Racer {
     private Racer() {}
 

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk of 256 KiB that really fills up. Skipped where a disk cannot be mounted. */
+/**
+ * Tests the local store on a real 256 KiB disk that fills up. Skipped if a disk cannot be mounted.
+ */
 class FullDiskTest {
   private static final int DISK_BYTES = 256 * 1024;
 
@@ -40,7 +42,7 @@ class FullDiskTest {
   }
 
   @Test
-  void shouldSayThatTheDiskIsFullAndKeepWhatIsThere() throws IOException {
+  void shouldReportAFullDiskAndPreserveExistingObjects() throws IOException {
     // Given
     try (ObjectStore store = FolderObjectStore.open(disk.folder())) {
       store.put("kept", new byte[1000], PutCondition.NONE);
@@ -60,7 +62,7 @@ class FullDiskTest {
           .isInstanceOf(DiskFullException.class);
       assertThat(source).exists();
 
-      // Nothing of what failed is left, and small objects still fit.
+      // The failed writes left nothing behind, and small objects still fit.
       assertThat(store.list("", "", 10)).extracting(info -> info.key()).containsExactly("kept");
       store.put("small", new byte[1000], PutCondition.NONE);
       store.delete(List.of("kept", "small"));

@@ -60,8 +60,8 @@ class ObjectStoreFileIOTest {
   }
 
   @Test
-  void shouldCarryAnIcebergTable() throws IOException {
-    // Given: the FileIO as Iceberg makes it, by class name and properties
+  void shouldStoreAnIcebergTable() throws IOException {
+    // Given: a FileIO created as Iceberg does, by class name and properties
     Map<String, String> properties =
         StorageProperties.format(StorageConfig.folder(root.toString()));
     try (FileIO made =
@@ -123,7 +123,7 @@ class ObjectStoreFileIOTest {
   }
 
   @Test
-  void shouldCreateOnceAndOverwriteWhenAsked() throws IOException {
+  void shouldCreateOnceAndOverwriteOnRequest() throws IOException {
     OutputFile file = io.newOutputFile(store.locationOf("out"));
     try (PositionOutputStream out = file.create()) {
       out.write(new byte[] {1, 2, 3});
@@ -153,7 +153,7 @@ class ObjectStoreFileIOTest {
   }
 
   @Test
-  void shouldSayWhatIsMissingOrOutside() {
+  void shouldReportMissingAndForeignLocations() {
     String missing = store.locationOf("missing");
     assertThatThrownBy(() -> io.newInputFile(missing).getLength())
         .isInstanceOf(NotFoundException.class)
@@ -187,7 +187,7 @@ class ObjectStoreFileIOTest {
   }
 
   @Test
-  void shouldSerialiseAsItsProperties() throws Exception {
+  void shouldSerializeAsItsProperties() throws Exception {
     store.put("k", new byte[] {1}, PutCondition.NONE);
     try (ObjectStoreFileIO original = new ObjectStoreFileIO()) {
       original.initialize(StorageProperties.format(StorageConfig.folder(root.toString())));

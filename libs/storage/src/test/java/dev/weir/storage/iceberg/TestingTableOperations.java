@@ -10,7 +10,7 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
-/** A catalog of one table, whose metadata location is a field. */
+/** A single-table catalog that holds the metadata location in a field. */
 final class TestingTableOperations extends BaseMetastoreTableOperations {
   private final FileIO io;
   private @Nullable String location;

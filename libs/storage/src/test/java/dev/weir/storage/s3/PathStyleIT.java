@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a bucket is named. A proxy sees that, whatever names this machine can resolve. */
+/**
+ * Tests whether the bucket is in the host name or the path. A proxy observes the requests, so no
+ * DNS lookup is needed.
+ */
 class PathStyleIT {
   private final ProxySelector before = ProxySelector.getDefault();
   private final List<String> asked = new CopyOnWriteArrayList<>();
@@ -50,8 +53,8 @@ class PathStyleIT {
     "http://s3.eu-west-1.amazonaws.com,true,s3.eu-west-1.amazonaws.com/ware/a/key",
     "http://s3.eu-west-1.amazonaws.com,false,ware.s3.eu-west-1.amazonaws.com/a/key",
   })
-  void shouldNameTheBucketWhereItIsSaid(String endpoint, boolean pathStyle, String expected)
-      throws IOException {
+  void shouldAddressTheBucketInTheConfiguredStyle(
+      String endpoint, boolean pathStyle, String expected) throws IOException {
     StorageConfig.S3 config =
         StorageConfig.S3.of(endpoint, "eu-west-1", "ware", "a", pathStyle, "env:TEST");
     Map<String, String> keys =

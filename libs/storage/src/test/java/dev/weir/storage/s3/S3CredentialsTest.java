@@ -32,7 +32,7 @@ class S3CredentialsTest {
   }
 
   @Test
-  void shouldTakeASessionTokenWhereThereIsOne() {
+  void shouldUseASessionTokenIfPresent() {
     Map<String, String> environment =
         Map.of("X_ACCESS_KEY_ID", "a", "X_SECRET_ACCESS_KEY", "s", "X_SESSION_TOKEN", "t");
 
@@ -40,7 +40,7 @@ class S3CredentialsTest {
   }
 
   @Test
-  void shouldNameWhatIsMissingAndShowNothing() throws Exception {
+  void shouldNameMissingCredentialsWithoutRevealingValues() throws Exception {
     assertThatThrownBy(() -> S3Credentials.open("file:" + secret, Map.of()))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("access-key-id");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The network fails; nothing is lost, nothing is written twice, and nothing waits for ever. */
+/** Tests that network failures cause no lost writes, duplicate writes or unbounded waits. */
 class S3FaultsIT {
   private static final String EXPIRED =
       "<?xml version=\"1.0\"?><Error><Code>ExpiredToken</Code><Message>expired</Message></Error>";
@@ -90,7 +90,7 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldRepeatReads() throws IOException {
+  void shouldRetryReads() throws IOException {
     store.put("k", new byte[] {1, 2, 3}, PutCondition.NONE);
     network.loseAnswers(2);
 
@@ -99,7 +99,7 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldKnowItsOwnConditionalPutWhenTheAnswerWasLost() throws IOException {
+  void shouldRecognizeItsConditionalPutWhenTheResponseIsLost() throws IOException {
     network.loseAnswers(1);
     ObjectInfo first = store.put("k", new byte[] {1}, PutCondition.IF_ABSENT);
     network.loseAnswers(1);
@@ -114,7 +114,7 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldKnowItsOwnUploadWhenTheAnswerWasLost() throws IOException {
+  void shouldRecognizeItsUploadWhenTheResponseIsLost() throws IOException {
     byte[] content = random(12 * 1024 * 1024);
     ObjectStore.Upload upload = store.create("k", PutCondition.IF_ABSENT);
     upload.write(content, 0, 6 * 1024 * 1024);
@@ -131,11 +131,11 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldKnowItsOwnUploadWhenNoAnswerToItsCompletionArrives() throws IOException {
+  void shouldRecognizeItsUploadWhenAllCompletionResponsesAreLost() throws IOException {
     byte[] content = random(12 * 1024 * 1024);
     ObjectStore.Upload upload = store.create("k", PutCondition.NONE);
     upload.write(content);
-    // Parts are put; only the completion is posted with the upload's id.
+    // Parts use PUT; only the completion is a POST with the upload ID.
     network.loseAnswersTo("POST /faults-" + buckets + "/k?uploadId=");
 
     upload.close();
@@ -147,7 +147,7 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldTryAgainWhenAProxyDoesNotReachTheServer() throws IOException {
+  void shouldRetryWhenAProxyCannotReachTheServer() throws IOException {
     store.put("k", new byte[] {1, 2, 3}, PutCondition.NONE);
     network.answerAsProxy(2);
     assertThat(store.readRange("k", 0, 3)).containsExactly(1, 2, 3);
@@ -165,8 +165,8 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldTakeNewKeysWhenTheOldOnesHaveExpired(@TempDir Path secret) throws IOException {
-    // Given keys that are replaced when the server has refused them
+  void shouldReloadExpiredCredentials(@TempDir Path secret) throws IOException {
+    // Given credentials that are replaced after the server rejects them
     Files.writeString(secret.resolve("secret-access-key"), "s");
     Files.writeString(secret.resolve("access-key-id"), "OLD");
     HttpServer expiring = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -191,7 +191,7 @@ class S3FaultsIT {
     StorageConfig.S3 config =
         StorageConfig.S3.of(endpoint, "us-east-1", "tables", "", true, "file:" + secret);
     try (ObjectStore keyed = S3ObjectStore.open(config)) {
-      // Without new ones it is told for what it is, not for a damaged file
+      // Without new credentials, the error is access denied rather than a corrupt file
       assertThatThrownBy(() -> keyed.readRange("k", 0, 7))
           .isInstanceOf(AccessDeniedException.class)
           .hasMessageContaining("ExpiredToken")
@@ -208,7 +208,7 @@ class S3FaultsIT {
   }
 
   @Test
-  void shouldResumeAStreamThatBreaks() throws IOException {
+  void shouldResumeAnInterruptedStream() throws IOException {
     byte[] content = random(8 * 1024 * 1024);
     store.put("k", content, PutCondition.NONE);
     network.breakAfter(3 * 1024 * 1024);
@@ -229,12 +229,12 @@ class S3FaultsIT {
 
       assertThatThrownBy(in::readAllBytes)
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("replaced while it was read");
+          .hasMessageContaining("replaced while it was being read");
     }
   }
 
   @Test
-  void shouldGiveUpAfterABoundedNumberOfTries() throws IOException {
+  void shouldGiveUpAfterABoundedNumberOfAttempts() throws IOException {
     store.put("k", new byte[1], PutCondition.NONE);
     network.loseAnswers(1000);
 

@@ -49,14 +49,17 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
     return 2 * 5 * 1024 * 1024 + 12_345;
   }
 
-  /** S3Proxy 4.1 sorts by UTF-16 where S3 does by UTF-8, so no key beyond the basic plane here. */
+  /**
+   * Omits keys outside the Basic Multilingual Plane, because S3Proxy 4.1 sorts by UTF-16 while S3
+   * sorts by UTF-8.
+   */
   @Override
   public List<String> sorted() {
     return super.sorted().stream().filter(key -> !key.equals("😀")).toList();
   }
 
   @Test
-  void shouldNameLocationsWithBucketAndPrefix() {
+  void shouldIncludeBucketAndPrefixInLocations() {
     assertThat(store.locationOf("a/b")).isEqualTo("s3://" + config.bucket() + "/ware/house/a/b");
     assertThat(store.keyOf("s3a://" + config.bucket() + "/ware/house/a/b")).isEqualTo("a/b");
   }
@@ -88,7 +91,7 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithTheCredentials() {
+  void shouldReportInvalidCredentials() {
     Map<String, String> wrong =
         Map.of("TEST_ACCESS_KEY_ID", "test-access-key", "TEST_SECRET_ACCESS_KEY", "wrong-secret");
     try (ObjectStore stranger = S3ObjectStore.open(config, wrong)) {
@@ -119,7 +122,7 @@ class S3ObjectStoreIT extends ObjectStoreContractTest {
   }
 
   @Test
-  void shouldFailAtTheStartWhenTheBucketCannotBeUsed() throws IOException {
+  void shouldFailAtStartupWhenTheBucketIsUnusable() throws IOException {
     Files.writeString(scratch.resolve("access-key-id"), TestingS3Server.ACCESS_KEY);
     Files.writeString(scratch.resolve("secret-access-key"), TestingS3Server.SECRET_KEY);
     StorageConfig.S3 known = withCredentials("file:" + scratch);

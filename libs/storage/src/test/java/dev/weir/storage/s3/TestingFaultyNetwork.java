@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A way to a server that breaks connections when it is told to. */
+/** A TCP proxy that injects connection failures on demand. */
 final class TestingFaultyNetwork implements AutoCloseable {
   private static final String BAD_GATEWAY =
       """
@@ -45,27 +45,29 @@ final class TestingFaultyNetwork implements AutoCloseable {
     return "http://127.0.0.1:" + listener.getLocalPort();
   }
 
-  /** The next {@code count} answers never arrive, although the server did what was asked. */
+  /** Drops the next {@code count} responses after the server has processed the requests. */
   void loseAnswers(int count) {
     answersToLose.set(count);
   }
 
-  /** The next {@code count} answers are those of a proxy that has not reached the server. */
+  /** Replaces the next {@code count} responses with a proxy's error page. */
   void answerAsProxy(int count) {
     answersOfProxy.set(count);
   }
 
-  /** No answer to requests with that text in their first lines arrives until it is null. */
+  /**
+   * Drops all responses to requests that contain this text in their first lines. Pass null to stop.
+   */
   void loseAnswersTo(@Nullable String request) {
     lostRequest = request;
   }
 
-  /** One connection breaks after so many bytes of answers. */
+  /** Breaks one connection after this many response bytes. */
   void breakAfter(long bytes) {
     bytesUntilBreak.set(bytes);
   }
 
-  /** Closes every connection, as a server does with those that have been idle for long. */
+  /** Closes every connection, as a server does with idle ones. */
   int dropAll() throws IOException {
     int dropped = 0;
     for (Socket socket : sockets) {
@@ -76,7 +78,7 @@ final class TestingFaultyNetwork implements AutoCloseable {
     return dropped / 2;
   }
 
-  /** How many connections were broken. */
+  /** Returns the number of connections that were broken. */
   int broken() {
     return broken.get();
   }

@@ -8,12 +8,12 @@ import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.blobstore.BlobStore;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
 
-/** A real S3 server in this process, with its objects in memory, on a free port of loopback. */
+/** A real in-process S3 server with in-memory storage, on a free loopback port. */
 public final class TestingS3Server implements AutoCloseable {
   public static final String ACCESS_KEY = "test-access-key";
   public static final String SECRET_KEY = "test-secret-key";
 
-  /** What {@code env:TEST} credentials find. */
+  /** The environment variables for {@code env:TEST} credentials. */
   public static final Map<String, String> ENVIRONMENT =
       Map.of("TEST_ACCESS_KEY_ID", ACCESS_KEY, "TEST_SECRET_ACCESS_KEY", SECRET_KEY);
 
@@ -60,13 +60,13 @@ public final class TestingS3Server implements AutoCloseable {
     return port;
   }
 
-  /** Makes a bucket and answers with the configuration of a store in it. */
+  /** Creates a bucket and returns the configuration of a store in it. */
   public StorageConfig.S3 createBucket(String bucket, String prefix) {
     blobs.createContainer(bucket);
     return configOf("http://127.0.0.1:" + port(), bucket, prefix);
   }
 
-  /** Small parts and short waits, so that tests are quick. */
+  /** Uses small parts and short waits to keep tests fast. */
   static StorageConfig.S3 configOf(String endpoint, String bucket, String prefix) {
     return new StorageConfig.S3(
         endpoint,
