@@ -13,10 +13,11 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Who a node is in its group. An id belongs to a disk: it is made with it and kept on it. So a pod
- * that comes back with its disk is the member that it was, and one that has lost it is a new one,
- * which has no vote until the group takes it in: an empty log under a known id could elect a leader
- * that lacks what was acknowledged.
+ * Manages a node's ID in the Raft group. The ID is generated for a disk and stored on it.
+ *
+ * <p>A pod that restarts with its disk is therefore the same member, whereas a pod that lost its
+ * disk is a new member with no vote until the group adds it. An empty log under a known ID could
+ * otherwise elect a leader that lacks acknowledged writes.
  */
 public final class MemberId {
   private static final String FILE = "member";
@@ -26,10 +27,10 @@ public final class MemberId {
   private MemberId() {}
 
   /**
-   * The id that stands in {@code folder}, or a new one that is kept there.
+   * Returns the ID stored in {@code folder}, generating and storing one if there is none.
    *
-   * @param folder the node's data folder; made when it is missing
-   * @param name of the node; a new id begins with it
+   * @param folder the node's data directory; created if it is missing
+   * @param name the node's name, used as the prefix of a new ID
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static String of(Path folder, String name) {
@@ -49,8 +50,8 @@ public final class MemberId {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "the id of this member cannot be kept in " + folder + ": " + e.getMessage(),
-          "Check that the folder can be written.",
+          "cannot store the member ID in " + folder + ": " + e.getMessage(),
+          "Check that the directory is writable.",
           e);
     }
   }
@@ -59,8 +60,9 @@ public final class MemberId {
     if (!FORM.matcher(id).matches()) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          file + " does not hold the id of a member",
-          "Put the id back that the group knows, or give the node an empty disk.");
+          file + " does not contain a valid member ID",
+          "Restore the ID under which the group knows this node, or give the node an "
+              + "empty disk.");
     }
     return id;
   }

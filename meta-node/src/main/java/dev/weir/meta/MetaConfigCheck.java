@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds every setting of a meta node that is wrong. Pure. */
+/** Validates the settings of a meta node and reports all problems at once. */
 final class MetaConfigCheck {
   private static final Set<Integer> FOUNDERS = Set.of(0, 1, 3, 5);
   private static final int PORT_MAX = 65_535;
@@ -16,7 +16,9 @@ final class MetaConfigCheck {
   private MetaConfigCheck() {}
 
   /**
-   * @throws WeirException INVALID_CONFIGURATION with all of them
+   * Checks that the settings are valid.
+   *
+   * @throws WeirException INVALID_CONFIGURATION listing every problem
    */
   static void require(MetaConfig config) {
     List<String> problems = problems(config);
@@ -34,13 +36,13 @@ final class MetaConfigCheck {
     if (config.warehouseFolder().isEmpty()
         || config.warehouseFolder().startsWith("/")
         || config.warehouseFolder().endsWith("/")) {
-      problems.add("warehouse-folder must be a path without a slash at either end");
+      problems.add("warehouse-folder must be a non-empty path without a leading or trailing slash");
     }
     if (config.snapshotEveryEntries() < 1) {
       problems.add("snapshot-every-entries must be at least 1");
     }
     if (config.writeTimeoutMillis() < 1 || config.readTimeoutMillis() < 1) {
-      problems.add("the timeouts must be at least 1 ms");
+      problems.add("the read and write timeouts must be at least 1 ms");
     }
     if (config.diskReserveBytes() < 0) {
       problems.add("disk-reserve-bytes must be at least 0");
@@ -53,15 +55,17 @@ final class MetaConfigCheck {
     List<MetaConfig.Peer> founders = config.founders();
     if (config.alone()) {
       if (!founders.equals(List.of(config.self()))) {
-        problems.add("a node without a port is the only founder of its group");
+        problems.add("a node without a Raft port must be the only founder of its group");
       }
       return problems;
     }
     if (!FOUNDERS.contains(founders.size())) {
-      problems.add("founders must be 1, 3 or 5, or none to join, not " + founders.size());
+      problems.add(
+          "the number of founders must be 1, 3 or 5, or 0 to join an existing group, not "
+              + founders.size());
     }
     if (founders.stream().map(MetaConfig.Peer::id).distinct().count() != founders.size()) {
-      problems.add("two founders have the same id");
+      problems.add("two founders have the same ID");
     }
     if (!founders.isEmpty() && !founders.contains(config.self())) {
       problems.add("node " + config.self().id() + " is not among the founders");
@@ -71,7 +75,8 @@ final class MetaConfigCheck {
       problems.add("every node of a group needs a port from 1 to " + PORT_MAX);
     }
     if (config.bootstrap().token() == null) {
-      problems.add("a group needs the first token set, the same on every node");
+      problems.add(
+          "a group requires the bootstrap token to be set to the same value on every node");
     }
     return problems;
   }

@@ -18,7 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The two gRPC doors of MetaService: in this process always, on the network when configured. */
+/**
+ * The gRPC servers of MetaService: an in-process server, and a network server if one is configured.
+ */
 final class MetaDoors implements AutoCloseable {
   private static final long STOP_SECONDS = 5;
 
@@ -35,7 +37,8 @@ final class MetaDoors implements AutoCloseable {
   static MetaDoors open(MetaConfig config, MetaServiceEndpoint service) {
     String name = InProcessServerBuilder.generateName();
     try {
-      // In process a call runs on its caller's thread: no hand-over, no pool to size.
+      // In-process calls run on the caller's thread, which avoids a thread switch and a pool to
+      // size.
       Server local =
           InProcessServerBuilder.forName(name).directExecutor().addService(service).build().start();
       ManagedChannel channel = InProcessChannelBuilder.forName(name).directExecutor().build();
@@ -44,7 +47,7 @@ final class MetaDoors implements AutoCloseable {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
           "the meta service cannot listen on " + config.listen() + ": " + e.getMessage(),
-          "Stop what listens there, or choose another port.",
+          "Stop the process that uses the port, or choose another port.",
           e);
     }
   }

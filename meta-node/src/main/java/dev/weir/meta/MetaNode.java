@@ -43,8 +43,8 @@ import java.util.TreeSet;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * One node of the meta group with everything it offers: MetaService, the Iceberg REST catalog, and
- * the catalog in process. Thread-safe.
+ * One node of the meta Raft group. It serves MetaService, the Iceberg REST catalog and the
+ * in-process catalog. Thread-safe.
  */
 public final class MetaNode implements AutoCloseable {
   private final MetaConfig config;
@@ -84,10 +84,11 @@ public final class MetaNode implements AutoCloseable {
   }
 
   /**
-   * Starts the node. A group of one is ready when this returns and has its first tenant; a larger
-   * group becomes ready, and is given its first tenant, when a majority of its nodes has started.
+   * Starts the node. A single-member group is ready and has its first tenant when this method
+   * returns. A larger group becomes ready and creates its first tenant once a majority of its nodes
+   * has started.
    *
-   * @param store the warehouse; its caller closes it, after the node
+   * @param store the warehouse's object store; the caller closes it after the node
    * @throws WeirException INVALID_CONFIGURATION, DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE,
    *     PORT_IN_USE
    */
@@ -95,7 +96,7 @@ public final class MetaNode implements AutoCloseable {
     return start(config, store, Clock.systemUTC());
   }
 
-  /** As {@link #start(MetaConfig, ObjectStore)}, with another clock for what expires. */
+  /** Like {@link #start(MetaConfig, ObjectStore)}, with a custom clock for expiry checks. */
   public static MetaNode start(MetaConfig config, ObjectStore store, Clock clock) {
     MetaConfigCheck.require(config);
     RaftNode raft = RaftNode.start(config);
@@ -108,7 +109,7 @@ public final class MetaNode implements AutoCloseable {
     }
   }
 
-  /** Begins with what a backup has left, if there is any. */
+  /** Loads the state from a restored backup, if there is one. */
   private static void restore(MetaConfig config, RaftNode raft) {
     Path copy = copyFile(config.dataFolder());
     if (!config.alone() || !Files.exists(copy)) {
@@ -122,16 +123,16 @@ public final class MetaNode implements AutoCloseable {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "the catalog that was restored cannot be read: " + e.getMessage(),
+          "cannot read the restored catalog: " + e.getMessage(),
           "Restore the backup again.",
           e);
     }
   }
 
   /**
-   * Where a node of its own finds a copy of another one's state, with which it then begins.
+   * Returns the file from which a single-member node loads restored state at startup.
    *
-   * @param dataFolder of the node
+   * @param dataFolder the node's data directory
    */
   public static Path copyFile(Path dataFolder) {
     return dataFolder.resolve("restored.state");
@@ -147,7 +148,7 @@ public final class MetaNode implements AutoCloseable {
    */
   public record Copy(byte[] state, String folder, List<String> keys, Set<String> incomplete) {}
 
-  /** Copies the catalog. What it names may be removed by the next commit. */
+  /** Backs up the catalog. The next commit may delete files that the backup references. */
   public Copy copy() {
     List<RelationRecord> relations = new ArrayList<>();
     byte[] state =
@@ -158,7 +159,8 @@ public final class MetaNode implements AutoCloseable {
             });
     String folder = store.locationOf(config.warehouseFolder()) + "/";
     Set<String> incomplete = new TreeSet<>();
-    // A registered table may name files elsewhere, which Weir does not read either.
+    // A registered table may reference files outside the warehouse. Skip them, since Weir never
+    // reads them.
     List<String> keys =
         NamedFiles.of(relations, io, incomplete::add).stream()
             .filter(location -> TableFolder.holds(folder, location))
@@ -168,52 +170,55 @@ public final class MetaNode implements AutoCloseable {
   }
 
   /**
-   * The first administrator's token, when this start created the first tenant of a group of one.
-   * Handed out here only.
+   * Returns the first administrator's token if this start created the first tenant of a
+   * single-member group. The token cannot be retrieved any other way.
    */
   public Optional<String> firstToken() {
     return bootstrap.token();
   }
 
   /**
-   * Creates a tenant with its administrator unless it is there.
+   * Creates a tenant and its administrator, unless the tenant exists.
    *
-   * @return the administrator's token when it was created; empty otherwise
+   * @return the administrator's token if the tenant was created; otherwise empty
    */
   public Optional<String> createTenant(MetaConfig.Bootstrap tenant) {
     return tenants.create(tenant);
   }
 
-  /** MetaService, for a gRPC server of one's own. */
+  /** Returns the MetaService implementation, for use in another gRPC server. */
   public MetaServiceGrpc.MetaServiceImplBase metaService() {
     return service;
   }
 
-  /** A channel to MetaService that stays in this process. Closed with the node. */
+  /** Returns an in-process channel to MetaService. It is closed with the node. */
   public ManagedChannel inProcessChannel() {
     return doors.inProcessChannel();
   }
 
-  /** The port on which MetaService listens; empty when it does not. */
+  /** Returns the port of MetaService, or empty if it has no network listener. */
   public Optional<Integer> grpcPort() {
     return doors.port();
   }
 
-  /** A tenant's catalog without any check of rights, for parts that check themselves. */
+  /**
+   * Returns a tenant's catalog without authorization, for components that check privileges
+   * themselves.
+   */
   public WeirCatalog catalog(String tenant) {
     return new WeirCatalog(context(tenant));
   }
 
-  /** The Iceberg REST catalog, which checks the rights of its callers. */
+  /** Returns the Iceberg REST catalog, which authorizes its callers. */
   public IcebergRestRouter icebergRest() {
     return rest;
   }
 
   /**
-   * Makes tables and views readable whose store was copied, renamed or restored elsewhere since the
-   * last start. For a group of one, before anybody reads them.
+   * Relocates tables and views after the object store was copied, renamed or restored elsewhere
+   * since the last start. Call it only on a single-member group, before any table is read.
    *
-   * @return how many there were
+   * @return the number of relocated tables and views
    */
   public int bringMovedTables(MovedTables.PositionDeletes positions) {
     int moved =
@@ -227,7 +232,7 @@ public final class MetaNode implements AutoCloseable {
     return moved;
   }
 
-  /** Who leads, and how far this node is. */
+  /** Returns the current leader and this node's log position. */
   public RaftStatus status() {
     return raft.status();
   }
@@ -238,7 +243,9 @@ public final class MetaNode implements AutoCloseable {
     return new CatalogContext(tenant, raft, io, metadata, purges, root, null);
   }
 
-  /** Stops the node, which lets another one lead first. What was acknowledged is on disk. */
+  /**
+   * Transfers leadership to another member and stops the node. All acknowledged writes are on disk.
+   */
   @Override
   public void close() {
     bootstrap.close();

@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that the group has its first tenant: at once where the node is alone, in the
- * background where it has to wait for the others. Every node of a group tries; one of them
- * succeeds.
+ * Creates the group's first tenant: synchronously on a single node, or in the background if the
+ * node must wait for other members. Every member tries, and one succeeds.
  */
 final class TenantBootstrap implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TenantBootstrap.class);
@@ -35,14 +34,17 @@ final class TenantBootstrap implements AutoCloseable {
     return waiting;
   }
 
-  /** Each attempt waits for a leader as long as a write may. */
+  /**
+   * Retries until the tenant exists. Each attempt waits for a leader for up to the write timeout.
+   */
   private void createUntilDone(TenantStore tenants, MetaConfig.Bootstrap tenant) {
     while (!stopped.get()) {
       try {
         tenants.create(tenant);
         return;
       } catch (WeirException e) {
-        LOG.info("bootstrap waits tenant={} reason={}", tenant.tenant(), e.getMessage());
+        LOG.info(
+            "tenant bootstrap is waiting tenant={} reason={}", tenant.tenant(), e.getMessage());
       }
     }
   }

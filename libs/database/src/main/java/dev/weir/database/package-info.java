@@ -1,4 +1,7 @@
-/** The metadata database: what the app itself remembers. Never a source of data for queries. */
+/**
+ * The metadata database, which stores the web app's own state. It never holds data that SQL queries
+ * read.
+ */
 @NullMarked
 package dev.weir.database;
 

@@ -30,15 +30,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is who, for the hot paths: what was read is kept in memory until the access rules of any
- * tenant change. It is filled inside a read of the state and emptied inside the write, so it is
- * never older than the state that is read with it. Thread-safe.
+ * Caches tokens, principals and grants for the hot paths, until the access rules of any tenant
+ * change. The cache is filled within a state read and cleared within the write, so it is never
+ * older than the state that is read with it. Thread-safe.
  */
 public final class AccessDirectory {
-  /** Entries of each cache. A full one is emptied: entries cost a few reads each. */
+  /**
+   * Maximum number of entries per cache. A full cache is simply cleared, since an entry costs only
+   * a few reads.
+   */
   private static final int ENTRIES_MAX = 10_000;
 
-  /** Roles of one tenant. */
+  /** Maximum number of roles per tenant. */
   public static final int ROLES_MAX = 10_000;
 
   private static final byte[] FROM_FIRST = {};
@@ -53,9 +56,11 @@ public final class AccessDirectory {
   private record SubjectKey(String tenant, String principal) {}
 
   /**
-   * @param log where the state is read
-   * @param store tells of changes
-   * @param clock decides what has expired
+   * Creates the directory.
+   *
+   * @param log provides consistent reads of the state
+   * @param store notifies of access changes
+   * @param clock used to check token expiry
    */
   public AccessDirectory(MetaLog log, StateStore store, Clock clock) {
     this.log = log;
@@ -68,9 +73,9 @@ public final class AccessDirectory {
   }
 
   /**
-   * The principal that the token belongs to.
+   * Returns the principal that the token belongs to.
    *
-   * @throws WeirException UNAUTHENTICATED when it is unknown, revoked or expired
+   * @throws WeirException UNAUTHENTICATED if the token is unknown, revoked or expired
    */
   public Subject authenticate(String token) {
     ByteBuffer hash = ByteBuffer.wrap(Tokens.hash(token));
@@ -81,7 +86,8 @@ public final class AccessDirectory {
             throw new WeirException(
                 ErrorCode.UNAUTHENTICATED,
                 "the token is unknown, revoked or expired",
-                "Ask an administrator for a new one; on a laptop, ./weir token prints it.");
+                "Ask an administrator for a new token. In standalone mode, ./weir token"
+                    + " prints one.");
           }
           Subject subject = subject(view, owner.tenant(), owner.principal());
           return new Subject(
@@ -118,19 +124,19 @@ public final class AccessDirectory {
       keep(owners, hash, owner);
       return owner;
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a token record is damaged", e);
+      throw new IllegalStateException("a token record is corrupt", e);
     }
   }
 
-  /** As {@link #subject(StateView, String, String)}, in a read of its own. */
+  /** Like {@link #subject(StateView, String, String)}, in its own read. */
   public Subject subject(String tenant, String principal) {
     return log.read(view -> subject(view, tenant, principal));
   }
 
   /**
-   * The principal of that name with its grants.
+   * Returns the named principal with its grants.
    *
-   * @throws WeirException UNAUTHENTICATED when there is none
+   * @throws WeirException UNAUTHENTICATED if the principal does not exist
    */
   public Subject subject(StateView view, String tenant, String principal) {
     SubjectKey key = new SubjectKey(tenant, principal);
@@ -147,21 +153,21 @@ public final class AccessDirectory {
     if (found == null) {
       throw new WeirException(
           ErrorCode.UNAUTHENTICATED,
-          "there is no principal '" + principal + "' in tenant '" + tenant + "'");
+          "principal '" + principal + "' does not exist in tenant '" + tenant + "'");
     }
     try {
       Subject subject = load(view, tenant, principal, PrincipalRecord.parseFrom(found.value()));
       keep(subjects, key, subject);
       return subject;
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("an access record is damaged", e);
+      throw new IllegalStateException("an access record is corrupt", e);
     }
   }
 
   /**
-   * The principal and the users whose permissions limit it.
+   * Returns the combined access of a principal and the users whose permissions limit it.
    *
-   * @throws WeirException UNAUTHENTICATED when one of them does not exist
+   * @throws WeirException UNAUTHENTICATED if any of them does not exist
    */
   public EffectiveAccess access(
       StateView view, String tenant, String principal, List<String> limitedBy) {
@@ -178,7 +184,10 @@ public final class AccessDirectory {
     return new EffectiveAccess(subjects);
   }
 
-  /** Somebody without a name, who may do what one role may; null without that role. */
+  /**
+   * Returns the guest principal that has the permissions of one role, or null if the role does not
+   * exist.
+   */
   private @Nullable Subject role(StateView view, SubjectKey key) {
     String name = key.principal().substring(Caller.ROLE_PREFIX.length());
     Versioned<byte[]> found = view.find(Keys.role(key.tenant(), name));
@@ -202,7 +211,7 @@ public final class AccessDirectory {
       keep(subjects, key, subject);
       return subject;
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("an access record is damaged", e);
+      throw new IllegalStateException("an access record is corrupt", e);
     }
   }
 
@@ -238,7 +247,7 @@ public final class AccessDirectory {
     Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
     for (int number : grant.getPrivilegesList()) {
       Privilege privilege = Privilege.forNumber(number);
-      // A privilege of a later release allows nothing here.
+      // Ignore privileges that a later release introduced.
       if (privilege != null) {
         privileges.add(privilege);
       }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param subjects the principal of a request, then the users that limit it
  */
 public record EffectiveAccess(List<Subject> subjects) {
-  /** The intersection of their policies on a relation. */
+  /** Returns the intersection of the subjects' policies on a relation. */
   public Policy policy(List<String> object) {
     Policy policy = subjects.getFirst().policy(object);
     for (Subject limit : subjects.subList(1, subjects.size())) {
@@ -19,12 +19,12 @@ public record EffectiveAccess(List<Subject> subjects) {
     return policy;
   }
 
-  /** Whether all have the privilege. */
+  /** Returns whether all subjects have the privilege. */
   public boolean may(Privilege privilege, List<String> object) {
     return subjects.stream().allMatch(subject -> subject.may(privilege, object));
   }
 
-  /** Whether all may know of the namespace. */
+  /** Returns whether the namespace is visible to all subjects. */
   public boolean sees(List<String> namespace) {
     return subjects.stream().allMatch(subject -> subject.sees(namespace));
   }

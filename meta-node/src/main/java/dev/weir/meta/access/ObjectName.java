@@ -9,23 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a grant is about: everything ({@code *}), a namespace ({@code sales}, {@code sales.eu}) or a
- * relation in it ({@code sales.orders}). A level that holds a dot or a quote is written in double
- * quotes, as in SQL. A grant on a namespace covers everything below it. Pure.
+ * The object of a grant: everything ({@code *}), a namespace ({@code sales}, {@code sales.eu}) or a
+ * relation ({@code sales.orders}). A level that contains a dot or a quote is written in double
+ * quotes, as in SQL. A grant on a namespace covers everything below it.
  *
- * @param levels outermost first; empty: everything
+ * @param levels the name parts, outermost first; empty for everything
  */
 public record ObjectName(List<String> levels) {
 
-  /** A defensive copy. */
   public ObjectName {
     levels = List.copyOf(levels);
   }
 
   /**
-   * Reads a name as it is written in a grant.
+   * Parses a name as written in a grant.
    *
-   * @throws WeirException BAD_REQUEST when a level is empty or a quote is not closed
+   * @throws WeirException BAD_REQUEST if a level is empty or a quote is not closed
    */
   public static ObjectName parse(String text) {
     if (text.equals("*")) {
@@ -71,21 +70,24 @@ public record ObjectName(List<String> levels) {
   private static WeirException malformed(String text) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "a grant names its object as *, namespace or namespace.table, not as '" + text + "'",
-        "Quote a level that holds a dot: sales.\"a.b\".");
+        "the object of a grant must be *, namespace or namespace.table, not '" + text + "'",
+        "Quote a name that contains a dot: sales.\"a.b\".");
   }
 
-  /** The name as {@link #parse} reads it. */
+  /** Formats the name in the syntax that {@link #parse} accepts. */
   public String text() {
     return levels.isEmpty() ? "*" : SqlText.grantObject(levels);
   }
 
-  /** Whether a grant on this covers {@code object}: a namespace or a relation in it. */
+  /** Returns whether a grant on this name covers the namespace or relation {@code object}. */
   public boolean covers(List<String> object) {
     return levels.size() <= object.size() && object.subList(0, levels.size()).equals(levels);
   }
 
-  /** Whether this lies in {@code namespace}, so that a grant on it makes the namespace visible. */
+  /**
+   * Returns whether this name is inside {@code namespace}, so that a grant on it makes the
+   * namespace visible.
+   */
   public boolean liesIn(List<String> namespace) {
     return namespace.size() < levels.size()
         && levels.subList(0, namespace.size()).equals(namespace);

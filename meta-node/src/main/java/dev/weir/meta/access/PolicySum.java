@@ -17,15 +17,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The sum of the grants that cover one relation. Privileges add up; a row is seen when any grant
- * shows it; a value is seen unmasked in the rows that some grant shows unmasked, and only there.
- * Only grants of SELECT show anything, so only they have filters and masks. Pure: the same grants
- * in any order give the same policy and hash.
+ * Combines the grants that cover a relation into one policy.
+ *
+ * <p>Privileges are additive. A row is visible if any grant shows it. A value is unmasked only in
+ * the rows that some grant shows unmasked. Only SELECT grants contribute row filters and masks. The
+ * same grants in any order produce the same policy and hash.
  */
 public final class PolicySum {
   private static final int HASH_BYTES = 16;
 
-  /** What administrators have: every privilege, every row, no mask. */
+  /** The policy of administrators: all privileges, no row filter and no masks. */
   public static final Policy ADMIN =
       withHash(
           Policy.newBuilder()
@@ -35,7 +36,7 @@ public final class PolicySum {
 
   private PolicySum() {}
 
-  /** The sum of {@code grants}, all of which cover the relation. */
+  /** Combines {@code grants}, all of which must cover the relation. */
   public static Policy of(Collection<RoleGrant> grants) {
     TreeSet<Privilege> privileges = new TreeSet<>();
     grants.forEach(grant -> privileges.addAll(grant.privileges()));
@@ -55,8 +56,8 @@ public final class PolicySum {
   }
 
   /**
-   * What both policies allow: their common privileges, the rows that both show, and every mask. A
-   * column that they mask differently is NULL.
+   * Returns the intersection of two policies: their common privileges, the rows that both show, and
+   * the masks of both. A column that they mask differently becomes NULL.
    */
   public static Policy intersect(Policy first, Policy second) {
     Policy.Builder both = Policy.newBuilder();
@@ -80,13 +81,16 @@ public final class PolicySum {
     return withHash(both.putAllColumnMasks(masks));
   }
 
-  /** The line break ends a comment in a filter. */
+  /**
+   * Joins a policy's row filters with OR. The line breaks terminate any trailing SQL comment in a
+   * filter.
+   */
   private static String anyOf(Policy policy) {
     return policy.getRowFiltersList().stream()
         .collect(Collectors.joining("\n) OR (", "((", "\n))"));
   }
 
-  /** Nothing but those privileges. */
+  /** Returns a policy with only these privileges, and no row filters or masks. */
   public static Policy ofPrivileges(Collection<Privilege> privileges) {
     return withHash(Policy.newBuilder().addAllPrivileges(new TreeSet<>(privileges)));
   }
@@ -98,7 +102,7 @@ public final class PolicySum {
     return shown.stream().map(RoleGrant::rowFilter).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** By lower-case name: SQL does not tell cases apart, so neither may a mask. */
+  /** Returns the masks by lowercase column name, because SQL column names are case-insensitive. */
   private static SortedMap<String, String> columnMasks(List<RoleGrant> shown) {
     TreeSet<String> columns = new TreeSet<>();
     for (RoleGrant grant : shown) {
@@ -149,7 +153,10 @@ public final class PolicySum {
     return column.toLowerCase(Locale.ROOT);
   }
 
-  /** Lengths go before texts, so that no two policies write the same bytes. */
+  /**
+   * Sets the policy's hash. Strings are length-prefixed, so that different policies never have the
+   * same encoding.
+   */
   private static Policy withHash(Policy.Builder policy) {
     StringBuilder canonical = new StringBuilder();
     policy.getPrivilegesList().forEach(privilege -> append(canonical, privilege.name()));

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One grant of one role.
+ * One grant of a role.
  *
  * @param role name of the role
- * @param object what it is about
- * @param privileges what it allows
- * @param rowFilter SQL predicate over the relation's columns; empty: every row
- * @param columnMasks column name to the SQL expression that is seen in its place
+ * @param object the object of the grant
+ * @param privileges the granted privileges
+ * @param rowFilter SQL predicate over the relation's columns; empty for all rows
+ * @param columnMasks the SQL expressions that replace column values, by column name
  */
 public record RoleGrant(
     String role,
@@ -20,7 +20,6 @@ public record RoleGrant(
     String rowFilter,
     Map<String, String> columnMasks) {
 
-  /** Defensive copies. */
   public RoleGrant {
     privileges = Set.copyOf(privileges);
     columnMasks = Map.copyOf(columnMasks);

@@ -3,11 +3,13 @@ package dev.weir.meta.access;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RoleRecord;
 
-/** The revision of a role, which changes whenever its members may have lost a permission. Pure. */
+/**
+ * Maintains the revision of a role, which changes whenever its members may have lost a permission.
+ */
 public final class RoleRevisions {
   private RoleRevisions() {}
 
-  /** The record that replaces {@code before}: {@code after} with its generation and revision. */
+  /** Returns {@code after} with the generation of {@code before} and the appropriate revision. */
   public static RoleRecord successor(RoleRecord before, RoleRecord after) {
     boolean additive =
         before.getGrantsList().stream()

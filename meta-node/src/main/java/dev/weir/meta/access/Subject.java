@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A principal with everything that its roles grant. Immutable.
+ * A principal with the grants of all its roles. Immutable.
  *
- * @param principal as meta answers it
- * @param grants of all its roles
+ * @param principal the principal as meta returns it
+ * @param grants the grants of all its roles
  */
 public record Subject(Principal principal, List<RoleGrant> grants) {
-  /** What makes a relation one that the principal may know of. */
+  /** Any of these privileges makes a relation visible to the principal. */
   private static final Set<Privilege> ON_RELATIONS =
       Set.of(
           Privilege.SELECT,
@@ -23,17 +23,15 @@ public record Subject(Principal principal, List<RoleGrant> grants) {
           Privilege.ALTER,
           Privilege.DROP);
 
-  /** A defensive copy. */
   public Subject {
     grants = List.copyOf(grants);
   }
 
-  /** Name of the tenant. */
   public String tenant() {
     return principal.getTenant();
   }
 
-  /** What the principal may do with the relation or namespace of that full name. */
+  /** Returns the principal's policy on the relation or namespace with this qualified name. */
   public Policy policy(List<String> object) {
     if (principal.getAdmin()) {
       return PolicySum.ADMIN;
@@ -41,19 +39,25 @@ public record Subject(Principal principal, List<RoleGrant> grants) {
     return PolicySum.of(grants.stream().filter(grant -> grant.object().covers(object)).toList());
   }
 
-  /** Whether the principal has that privilege on the relation or namespace of that full name. */
+  /**
+   * Returns whether the principal has a privilege on the relation or namespace with this qualified
+   * name.
+   */
   public boolean may(Privilege privilege, List<String> object) {
     return principal.getAdmin()
         || grants.stream()
             .anyMatch(g -> g.privileges().contains(privilege) && g.object().covers(object));
   }
 
-  /** Whether a policy lets the principal know that the relation is there. */
+  /** Returns whether a policy makes its relation visible to the principal. */
   public static boolean knows(Policy policy) {
     return policy.getPrivilegesList().stream().anyMatch(ON_RELATIONS::contains);
   }
 
-  /** Whether the principal may know of the namespace: a grant covers it or lies in it. */
+  /**
+   * Returns whether the namespace is visible to the principal, because a grant covers it or an
+   * object inside it.
+   */
   public boolean sees(List<String> namespace) {
     return principal.getAdmin()
         || grants.stream()

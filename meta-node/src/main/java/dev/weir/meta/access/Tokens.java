@@ -8,11 +8,11 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * Bearer tokens: 256 random bits, so that a fast hash is enough to keep them by; there is nothing
- * to guess that a slow one would protect.
+ * Generates and hashes bearer tokens. A token has 256 random bits and cannot be guessed, so a fast
+ * hash suffices for storing it.
  */
 public final class Tokens {
-  /** What every token that is made here starts with, so that scanners recognise a leaked one. */
+  /** Prefix of all generated tokens, so that secret scanners can recognize a leaked token. */
   public static final String PREFIX = "weir_";
 
   private static final int SECRET_BYTES = 32;
@@ -21,17 +21,17 @@ public final class Tokens {
 
   private Tokens() {}
 
-  /** A new token. */
+  /** Generates a token. */
   public static String create() {
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random(SECRET_BYTES));
   }
 
-  /** A new id of a token, which tells nothing about it. */
+  /** Generates a random token ID, which reveals nothing about the token. */
   public static String createId() {
     return HexFormat.of().formatHex(random(ID_BYTES));
   }
 
-  /** What is kept of a token. */
+  /** Returns the hash that is stored in place of a token. */
   public static byte[] hash(String token) {
     return sha256(token.getBytes(StandardCharsets.UTF_8));
   }
@@ -40,7 +40,7 @@ public final class Tokens {
     try {
       return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 

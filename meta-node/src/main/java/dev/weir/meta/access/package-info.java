@@ -1,4 +1,4 @@
-/** Principals, tokens, roles, and what their sum allows. */
+/** Principals, tokens, roles and the policies that result from their grants. */
 @NullMarked
 package dev.weir.meta.access;
 

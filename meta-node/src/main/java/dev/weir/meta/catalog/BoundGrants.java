@@ -17,19 +17,19 @@ import org.apache.iceberg.exceptions.CommitFailedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the grants that GRANT made with their object: a rename moves them and a drop deletes them,
- * in the same log entry, so that a later object of the same name inherits none.
+ * Binds grants created by GRANT to their object. A rename moves them and a drop deletes them in the
+ * same log entry, so that a later object of the same name inherits none.
  */
 final class BoundGrants {
   private BoundGrants() {}
 
-  /** Adds the deletion of the grants on a relation or namespace to its drop. */
+  /** Extends the drop of a relation or namespace to delete its grants. */
   static ConditionalWrite drop(
       ConditionalWrite write, CatalogContext context, List<String> object) {
     return update(write, context, object, null);
   }
 
-  /** Adds the move of the grants on a relation to its rename. */
+  /** Extends the rename of a relation to move its grants. */
   static ConditionalWrite rename(
       ConditionalWrite write, CatalogContext context, TableIdentifier from, TableIdentifier to) {
     return update(write, context, levels(from), new ObjectName(levels(to)));

@@ -9,16 +9,16 @@ import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one tenant's catalog works with.
+ * The dependencies of one tenant's catalog.
  *
- * @param tenant whose catalog it is
- * @param log where the pointers are
- * @param io where the metadata files are
- * @param metadata what has been read of them
+ * @param tenant the tenant that owns the catalog
+ * @param log the replicated log that stores the metadata pointers
+ * @param io accesses the metadata files
+ * @param metadata the cache of parsed metadata files
  * @param purges deletes the files of dropped tables
- * @param root location under which the tenant's tables live, no slash at the end
- * @param requestId the request that the one write of this catalog stands for; null: each write is a
- *     request of its own
+ * @param root base location of the tenant's tables, without a trailing slash
+ * @param requestId idempotency key of this catalog's single write; null if each write is a separate
+ *     request
  */
 public record CatalogContext(
     String tenant,
@@ -30,12 +30,12 @@ public record CatalogContext(
     ConditionalWrite.@Nullable RequestId requestId) {
   private static final int SUFFIX_DIGITS = 8;
 
-  /** The same for one request. */
+  /** Returns a context for one idempotent request. */
   public CatalogContext forRequest(ConditionalWrite.RequestId id) {
     return new CatalogContext(tenant, log, io, metadata, purges, root, id);
   }
 
-  /** The folder of a tenant's tables in the warehouse. */
+  /** Returns the name of a tenant's directory in the warehouse. */
   public static String folderOf(String tenant) {
     return FolderNames.of(tenant);
   }
@@ -45,19 +45,19 @@ public record CatalogContext(
   }
 
   /**
-   * Where a new table or view goes. Not only its name: one that was renamed keeps its folder, and
-   * the next one of that name must not share it.
+   * Returns the location for a new table or view. It has a random suffix, because a renamed table
+   * keeps its directory and the next table with its old name must not share it.
    */
   String newLocation(TableIdentifier name) {
     return folderOf(name) + "-" + UUID.randomUUID().toString().substring(0, SUFFIX_DIGITS);
   }
 
-  /** What every location starts with that {@link #newLocation} makes, but for the suffix. */
+  /** Returns the location that {@link #newLocation} generates, without the random suffix. */
   public String folderOf(TableIdentifier name) {
     return folderOf(name.namespace()) + '/' + FolderNames.of(name.name());
   }
 
-  /** Where the folders of a namespace's tables are. */
+  /** Returns the parent location of a namespace's tables. */
   String folderOf(Namespace namespace) {
     StringBuilder location = new StringBuilder(root);
     for (String level : namespace.levels()) {

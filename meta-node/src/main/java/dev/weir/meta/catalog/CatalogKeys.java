@@ -7,18 +7,20 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.BadRequestException;
 
-/** The keys of Iceberg's names, checked. Pure. */
+/** Validates Iceberg names and converts them to state keys. */
 final class CatalogKeys {
   private CatalogKeys() {}
 
   /**
-   * @throws BadRequestException when a level cannot be a name, or there are none or too many
+   * Returns the key of a namespace.
+   *
+   * @throws BadRequestException if a level is not a valid name, or there are no or too many levels
    */
   static byte[] namespace(String tenant, Namespace namespace) {
     return Keys.namespace(tenant, levels(namespace));
   }
 
-  /** As {@link #namespace}. */
+  /** Returns the key of a table or view. Fails like {@link #namespace}. */
   static byte[] relation(String tenant, TableIdentifier name) {
     return Keys.relation(tenant, levels(name.namespace()), Names.check("table", name.name()));
   }
@@ -27,7 +29,8 @@ final class CatalogKeys {
     List<String> levels = List.of(namespace.levels());
     if (levels.isEmpty() || levels.size() > Names.LEVELS_MAX) {
       throw new BadRequestException(
-          "A namespace has 1 to %s levels, this one %s", Names.LEVELS_MAX, levels.size());
+          "A namespace must have 1 to %s levels, but this one has %s",
+          Names.LEVELS_MAX, levels.size());
     }
     levels.forEach(level -> Names.check("namespace", level));
     return levels;

@@ -16,38 +16,39 @@ import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists of one tenant's names, page by page, in the order of their bytes. A page begins behind the
- * last key of the one before, so names that come and go meanwhile neither repeat nor hide others.
- * Thread-safe.
+ * Lists a tenant's namespaces, tables and views in pages, in byte order. Each page starts after the
+ * last key of the previous page, so concurrent creates and drops neither repeat nor skip other
+ * names. Thread-safe.
  */
 public final class CatalogListing {
-  /** Names of one page, whatever was asked for. */
+  /** Maximum page size, regardless of the requested size. */
   public static final int PAGE_MAX = 1_000;
 
   private static final byte[] FROM_FIRST = {};
 
   private final CatalogContext context;
 
-  /** Over the context's tenant. */
   public CatalogListing(CatalogContext context) {
     this.context = context;
   }
 
   /**
-   * @param names in order
-   * @param nextToken where to go on; null: that was the last page
+   * One page of names.
+   *
+   * @param names the names in order
+   * @param nextToken the token of the next page; null on the last page
    */
   public record Page<T>(List<T> names, @Nullable String nextToken) {}
 
   /**
-   * A page of the tables, or of the views, of exactly that namespace.
+   * Returns a page of the tables or views directly in a namespace.
    *
-   * @param views views rather than tables
-   * @param visible which names are listed
-   * @param token of the page before; empty: the first page
-   * @param size names of the page, 1 to {@link #PAGE_MAX}
-   * @throws NoSuchNamespaceException when the namespace is not there
-   * @throws BadRequestException when the token was not made here
+   * @param views true to list views, false to list tables
+   * @param visible selects the names to list
+   * @param token the token from the previous page; empty for the first page
+   * @param size the page size, from 1 to {@link #PAGE_MAX}
+   * @throws NoSuchNamespaceException if the namespace does not exist
+   * @throws BadRequestException if the token was not issued for this listing
    */
   public Page<TableIdentifier> relations(
       Namespace namespace,
@@ -69,7 +70,7 @@ public final class CatalogListing {
         });
   }
 
-  /** A page of the namespaces directly in {@code parent}; as {@link #relations}. */
+  /** Returns a page of the direct children of {@code parent}; see {@link #relations}. */
   public Page<Namespace> namespaces(
       Namespace parent, Predicate<Namespace> visible, String token, int size) {
     if (!parent.isEmpty()) {
@@ -165,8 +166,8 @@ public final class CatalogListing {
         return key;
       }
     } catch (IllegalArgumentException expected) {
-      // Told below, as any token that was not made here.
+      // Reported below, like any other invalid token.
     }
-    throw new BadRequestException("The pageToken was not made by this list");
+    throw new BadRequestException("The pageToken is not valid for this listing");
   }
 }

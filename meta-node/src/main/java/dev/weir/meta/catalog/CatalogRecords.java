@@ -13,35 +13,35 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** The catalog's records as they are in the state. Pure. */
+/** Reads and parses the catalog's records from the replicated state. */
 public final class CatalogRecords {
   private CatalogRecords() {}
 
-  /** The namespace, or null. */
+  /** Returns the namespace's record, or null if it does not exist. */
   public static @Nullable Versioned<NamespaceRecord> namespace(
       StateView view, String tenant, Namespace namespace) {
     return parse(
         view.find(Keys.namespace(tenant, List.of(namespace.levels()))), NamespaceRecord.parser());
   }
 
-  /** The table or view, or null. */
+  /** Returns the record of a table or view, or null if it does not exist. */
   public static @Nullable Versioned<RelationRecord> relation(
       StateView view, String tenant, TableIdentifier name) {
     return relation(view, tenant, List.of(name.namespace().levels()), name.name());
   }
 
-  /** The table or view, or null. */
+  /** Returns the record of a table or view, or null if it does not exist. */
   public static @Nullable Versioned<RelationRecord> relation(
       StateView view, String tenant, List<String> namespace, String name) {
     return parse(view.find(Keys.relation(tenant, namespace, name)), RelationRecord.parser());
   }
 
-  /** What an entry of a scan over relations holds. */
+  /** Parses an entry from a scan over relations. */
   public static RelationRecord relationOf(StateView.Entry entry) {
     return parse(entry.value().value(), RelationRecord.parser());
   }
 
-  /** The role in an entry of a scan over roles. */
+  /** Parses an entry from a scan over roles. */
   static RoleRecord roleOf(StateView.Entry entry) {
     return parse(entry.value().value(), RoleRecord.parser());
   }
@@ -57,7 +57,7 @@ public final class CatalogRecords {
     try {
       return parser.parseFrom(value);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a catalog record is damaged", e);
+      throw new IllegalStateException("a catalog record is corrupt", e);
     }
   }
 }

@@ -11,11 +11,11 @@ import org.apache.iceberg.exceptions.UnprocessableEntityException;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
-/** What the log's failures are called in Iceberg. Pure. */
+/** Translates failures of the replicated log to Iceberg exceptions. */
 final class Failures {
   private Failures() {}
 
-  /** The exception that Iceberg's clients act on rightly. */
+  /** Returns the Iceberg exception that makes clients react correctly to the failure. */
   static RuntimeException toIceberg(WeirException failure) {
     return switch (failure.code()) {
       case COMMIT_STATE_UNKNOWN -> new CommitStateUnknownException(failure);
@@ -31,9 +31,9 @@ final class Failures {
   }
 
   /**
-   * The failure of a commit, after its metadata file has been deleted when it has certainly failed.
+   * Returns a commit's failure, after deleting its metadata file if the commit definitely failed.
    *
-   * @param written the file that was written for it; null: none was
+   * @param written the metadata file written for the commit; null if there is none
    */
   static RuntimeException failed(FileIO io, RuntimeException failure, @Nullable String written) {
     boolean certain =

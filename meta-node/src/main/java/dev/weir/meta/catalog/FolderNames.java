@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Names as folder names that every object store and file system takes: letters, digits, dash and
- * underscore stay, any other byte becomes {@code ~} and two hexadecimal digits. Long names are cut:
- * the suffix of a table's folder keeps folders apart. Pure.
+ * Encodes names as directory names that are valid in every object store and file system. ASCII
+ * letters, digits, dashes and underscores are kept; any other byte becomes {@code ~} and two
+ * hexadecimal digits. Long names are truncated, since the random suffix keeps table directories
+ * distinct.
  */
 final class FolderNames {
   private static final int LENGTH_MAX = 100;

@@ -8,8 +8,9 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.exceptions.BadRequestException;
 
 /**
- * Where a table or view may keep its files: its folder is under its tenant's root and its files are
- * in its folder, so that nobody makes meta write, or the engine read, what is another's. Pure.
+ * Restricts the locations of tables and views: the directory must be under the tenant's root, and
+ * the files inside that directory. This prevents a client from making meta write, or the engine
+ * read, another owner's files.
  */
 final class LocationRule {
   private static final List<String> PATH_PROPERTIES =
@@ -22,9 +23,10 @@ final class LocationRule {
   private LocationRule() {}
 
   /**
-   * Holds a table against the rule, snapshots included: who commits one names its list of files.
+   * Checks a table, including its snapshots, because the committer chooses a snapshot's manifest
+   * list location.
    *
-   * @throws BadRequestException when something of it is outside
+   * @throws BadRequestException if a location is not allowed
    */
   static void check(String root, TableMetadata table) {
     check(root, table.location(), table.properties());
@@ -36,7 +38,10 @@ final class LocationRule {
   }
 
   /**
-   * @throws BadRequestException when {@code location} or a path in {@code properties} is outside
+   * Checks a location and the path properties.
+   *
+   * @throws BadRequestException if {@code location} is outside the root, or a path in {@code
+   *     properties} is outside the location
    */
   static void check(String root, String location, Map<String, String> properties) {
     require(root, "location", location);

@@ -7,8 +7,8 @@ import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * Parsed table metadata by its location. A location never changes its content, so entries are never
- * stale; they make room for others by how many snapshots, schemas and files they list. Thread-safe.
+ * Caches parsed table metadata by file location. Metadata files are immutable, so entries are never
+ * stale. Eviction is weighted by the number of snapshots, schemas and previous files. Thread-safe.
  */
 public final class MetadataCache {
   private static final long WEIGHT_MAX = 200_000;
@@ -21,7 +21,6 @@ public final class MetadataCache {
           .weigher((String location, TableMetadata table) -> weight(table))
           .build();
 
-  /** Over the files of {@code io}. */
   public MetadataCache(FileIO io) {
     this.io = io;
   }
@@ -33,9 +32,10 @@ public final class MetadataCache {
         + table.schemas().size();
   }
 
-  /** The metadata at that location, read when it is not here. */
+  /** Returns the metadata at a location, reading the file on a cache miss. */
   TableMetadata load(String location) {
-    // Read outside the cache's lock, or requests would wait for an outage one after another.
+    // Read outside the cache's lock. Otherwise, during an outage, requests would time out one after
+    // another.
     TableMetadata table = tables.getIfPresent(location);
     if (table == null) {
       table = TableMetadataParser.read(io, location);
@@ -44,7 +44,7 @@ public final class MetadataCache {
     return table;
   }
 
-  /** Remembers what has just been written. */
+  /** Caches metadata that was just written. */
   void put(TableMetadata written) {
     tables.put(written.metadataFileLocation(), written);
   }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the tables and views of a tenant whose pointers name another place than the store is at,
- * and brings them here. A pointer moves after the files of its table, so that a start that was cut
- * off is made good by the next. Stateless.
+ * Relocates a tenant's tables and views whose metadata pointers refer to a previous location of the
+ * object store. A pointer is updated after its table's files, so the next start completes an
+ * interrupted relocation. Stateless.
  */
 public final class MovedRelations {
   private static final Logger LOG = LoggerFactory.getLogger(MovedRelations.class);
@@ -26,14 +26,14 @@ public final class MovedRelations {
   private MovedRelations() {}
 
   /**
-   * Brings all of them. One that cannot be read is left as it is, and the log says so: it must not
-   * keep the others from being used.
+   * Relocates all moved relations. A relation that cannot be read is logged and skipped, so that
+   * the others remain usable.
    *
-   * @return how many were brought
-   * @throws WeirException as {@link MetaLog#write}
+   * @return the number of relocated relations
+   * @throws WeirException like {@link MetaLog#write}
    */
   public static int bring(MetaLog log, String tenant, MovedTables tables) {
-    // Dropped tables, too, whose files are still to be deleted.
+    // Include dropped tables whose files are still waiting to be purged.
     return bring(log, tenant, Keys.relations(tenant), tables)
         + bring(log, tenant, Keys.purges(), tables);
   }
@@ -69,7 +69,7 @@ public final class MovedRelations {
     try {
       today = tables.bring(relation.getMetadataLocation());
     } catch (IOException | RuntimeException e) {
-      LOG.warn("{} was moved and cannot be read here", name, e);
+      LOG.warn("cannot relocate moved metadata file {}", name, e);
       return false;
     }
     ConditionalWrite.of(tenant)
@@ -77,7 +77,7 @@ public final class MovedRelations {
         .requireUnchanged(
             entry.key(),
             entry.value().changedAt(),
-            () -> new CommitFailedException("%s was changed while it was brought", name))
+            () -> new CommitFailedException("%s was changed concurrently during relocation", name))
         .put(entry.key(), relation.toBuilder().setMetadataLocation(today).build())
         .commit(log);
     return true;

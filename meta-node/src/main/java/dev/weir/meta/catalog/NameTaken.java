@@ -5,11 +5,11 @@ import dev.weir.meta.state.v1.RelationRecord;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 
-/** Says what has a name that a new table or view was to have. */
+/** Builds the exceptions for a name that is already used by a table or view. */
 final class NameTaken {
   private NameTaken() {}
 
-  /** For a table, or a view, that was to be created. */
+  /** Returns the exception for a create whose name is taken. */
   static AlreadyExistsException creating(
       CatalogContext context, TableIdentifier name, boolean view) {
     boolean takenByView = isView(context, name);
@@ -17,7 +17,7 @@ final class NameTaken {
     return new AlreadyExistsException("%s%s already exists: %s", kind(takenByView), same, name);
   }
 
-  /** For one that was to be renamed. */
+  /** Returns the exception for a rename whose target name is taken. */
   static AlreadyExistsException renaming(
       CatalogContext context, TableIdentifier from, TableIdentifier to) {
     return new AlreadyExistsException(

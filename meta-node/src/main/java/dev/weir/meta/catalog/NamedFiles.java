@@ -23,15 +23,15 @@ import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * All files that tables and views consist of: what a copy of them needs. A file that is missing is
- * among them, and what only it names is not. Stateless.
+ * Lists all files that tables and views reference, for backups. A missing file is listed, but files
+ * that only it references are not. Stateless.
  */
 public final class NamedFiles {
   private static final int PAGE = 1_000;
 
   private NamedFiles() {}
 
-  /** The tables and views of a tenant at the view's position. */
+  /** Returns all tables and views of a tenant in the given state. */
   public static List<RelationRecord> relations(StateView state, String tenant) {
     List<RelationRecord> relations = new ArrayList<>();
     byte[] after = {};
@@ -107,7 +107,8 @@ public final class NamedFiles {
         ManifestFiles.readPaths(manifest, io, table.specsById())) {
       paths.forEach(files::add);
     } catch (NotFoundException | IllegalArgumentException missingOrOutsideOfStore) {
-      // The manifest is among the files, and is found to be missing or foreign there.
+      // The manifest itself is listed, so the caller will find that it is missing or outside the
+      // store.
       return;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

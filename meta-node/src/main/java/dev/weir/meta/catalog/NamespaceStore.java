@@ -17,22 +17,21 @@ import org.apache.iceberg.exceptions.NamespaceNotEmptyException;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.jspecify.annotations.Nullable;
 
-/** The namespaces of one tenant; each change is one log entry. Thread-safe. */
+/** Stores the namespaces of one tenant. Each change is one log entry. Thread-safe. */
 public final class NamespaceStore {
   private static final int UPDATE_ATTEMPTS = 5;
 
   private final CatalogContext context;
 
-  /** Over the context's tenant. */
   public NamespaceStore(CatalogContext context) {
     this.context = context;
   }
 
   /**
-   * Creates a namespace; the one around it must be there.
+   * Creates a namespace.
    *
-   * @throws AlreadyExistsException when it is there
-   * @throws NoSuchNamespaceException when the one around it is not
+   * @throws AlreadyExistsException if it already exists
+   * @throws NoSuchNamespaceException if its parent does not exist
    */
   public void create(Namespace namespace, Map<String, String> properties) {
     byte[] key = CatalogKeys.namespace(context.tenant(), namespace);
@@ -52,18 +51,18 @@ public final class NamespaceStore {
   }
 
   /**
-   * Its properties.
+   * Returns the properties of a namespace.
    *
-   * @throws NoSuchNamespaceException when it is not there
+   * @throws NoSuchNamespaceException if it does not exist
    */
   public Map<String, String> load(Namespace namespace) {
     return require(namespace).value().getPropertiesMap();
   }
 
   /**
-   * Whether it was there to be dropped.
+   * Drops a namespace and returns whether it existed.
    *
-   * @throws NamespaceNotEmptyException when it holds tables, views or namespaces
+   * @throws NamespaceNotEmptyException if it contains tables, views or namespaces
    */
   public boolean drop(Namespace namespace) {
     Versioned<NamespaceRecord> found = find(namespace);
@@ -85,21 +84,21 @@ public final class NamespaceStore {
                 Keys.relationsIn(context.tenant(), levels),
                 () ->
                     new NamespaceNotEmptyException(
-                        "Namespace %s is not empty: it holds tables or views", namespace))
+                        "Namespace %s is not empty: it contains tables or views", namespace))
             .requireNoneBelow(
                 Keys.namespacesBelow(context.tenant(), levels),
                 () ->
                     new NamespaceNotEmptyException(
-                        "Namespace %s is not empty: it holds namespaces", namespace))
+                        "Namespace %s is not empty: it contains namespaces", namespace))
             .delete(key));
     return true;
   }
 
   /**
-   * Sets and removes properties in one step.
+   * Sets and removes properties atomically.
    *
-   * @return which of {@code removals} were there
-   * @throws NoSuchNamespaceException when it is not there
+   * @return the keys in {@code removals} that existed
+   * @throws NoSuchNamespaceException if the namespace does not exist
    */
   public Set<String> update(
       Namespace namespace, Map<String, String> updates, Set<String> removals) {

@@ -3,7 +3,10 @@ package dev.weir.meta.catalog;
 import dev.weir.contracts.error.WeirException;
 import org.apache.iceberg.exceptions.CleanableFailure;
 
-/** A commit that was refused for want of disk: what was written for it can be deleted. */
+/**
+ * Thrown when a commit is rejected because the disk is full. The files written for the commit can
+ * be deleted.
+ */
 public final class NoRoomException extends RuntimeException implements CleanableFailure {
   private static final long serialVersionUID = 1L;
 
@@ -14,7 +17,7 @@ public final class NoRoomException extends RuntimeException implements Cleanable
     this.reason = reason;
   }
 
-  /** The refusal, DISK_FULL. */
+  /** Returns the underlying DISK_FULL failure. */
   public WeirException reason() {
     return reason;
   }

@@ -28,7 +28,10 @@ public final class AuditLog implements AutoCloseable {
   private static final long BUFFER_BYTES_MAX = 16L << 20;
   private static final int ENTRY_OVERHEAD_BYTES = 300;
 
-  /** Line breaks and terminal escapes: objects contain text that users wrote. */
+  /**
+   * Matches line breaks and terminal escapes, which may occur because object names contain user
+   * input.
+   */
   private static final Pattern CONTROL = Pattern.compile("[\\p{C}\\p{Z}]+");
 
   private final Supplier<MetadataDatabase> database;
@@ -42,6 +45,8 @@ public final class AuditLog implements AutoCloseable {
       String tenant, String principal, String action, String object, String outcome) {}
 
   /**
+   * Creates the audit log.
+   *
    * @param database called for each batch; may fail while the database is unavailable
    */
   public AuditLog(Supplier<MetadataDatabase> database, InstantSource clock) {
@@ -77,7 +82,7 @@ public final class AuditLog implements AutoCloseable {
     record(AuditRepository.NOBODYS_TENANT, UNKNOWN_PRINCIPAL, action, "", outcome);
   }
 
-  /** As {@link AuditRepository#list}, including the entries that this process has buffered. */
+  /** Like {@link AuditRepository#list}, but includes the entries that this process has buffered. */
   public List<AuditRepository.Kept> list(String tenant, AuditRepository.Page page) {
     writer.flush();
     return new AuditRepository(database.get()).list(tenant, page);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class BatchWriter<T> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
 
-  /** The delay until an entry is durable, and so the most that a killed process loses. */
+  /** The flush interval, which bounds how much a killed process can lose. */
   private static final long INTERVAL_MILLIS = 250;
 
   private static final int BATCH_ENTRIES_MAX = 500;
@@ -41,7 +41,7 @@ final class BatchWriter<T> implements AutoCloseable {
   // Guarded by writing.
   private long droppedReported;
 
-  /** Used by the timer only. */
+  /** Whether the last flush failed. Accessed only by the timer thread. */
   private boolean failing;
 
   /** The destination of the entries. */
@@ -49,7 +49,7 @@ final class BatchWriter<T> implements AutoCloseable {
     /** Writes a batch. Must be idempotent: a batch whose outcome is unknown is written again. */
     void write(List<T> batch);
 
-    /** The approximate size of an entry in memory. */
+    /** Returns the approximate size of an entry in memory. */
     long bytes(T entry);
 
     /** Reports entries that were dropped, once the database is available again. */
@@ -57,8 +57,10 @@ final class BatchWriter<T> implements AutoCloseable {
   }
 
   /**
-   * @param name of the log, for messages and the thread
-   * @param bytesMax the size of the buffer
+   * Creates a writer and starts its thread.
+   *
+   * @param name name of the log, used in messages and the thread name
+   * @param bytesMax capacity of the buffer
    */
   BatchWriter(String name, long bytesMax, Sink<T> sink) {
     this.name = name;
@@ -105,12 +107,12 @@ final class BatchWriter<T> implements AutoCloseable {
     }
   }
 
-  /** Entries that wait for the database. */
+  /** Returns the number of entries that are waiting to be written. */
   synchronized int pending() {
     return pending.size();
   }
 
-  /** Entries that were dropped since the process started. */
+  /** Returns the number of entries dropped since the process started. */
   synchronized long dropped() {
     return dropped;
   }
@@ -118,7 +120,7 @@ final class BatchWriter<T> implements AutoCloseable {
   /** Writes the remaining entries. */
   @Override
   public void close() {
-    // No interrupt: it would break the write that is in progress.
+    // Do not interrupt the thread: that would break a write in progress.
     timer.shutdown();
     try {
       flush();
@@ -140,7 +142,10 @@ final class BatchWriter<T> implements AutoCloseable {
     }
   }
 
-  /** An entry that can never be stored must not block the entries behind it. */
+  /**
+   * Writes a batch, dropping any entry that can never be stored so that it does not block later
+   * entries.
+   */
   private void write(List<T> batch, int attempt) {
     try {
       sink.write(batch);

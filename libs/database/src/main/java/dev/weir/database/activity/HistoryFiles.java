@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports the query history of versions that stored it in files, one JSON object a line. */
+/** Imports the query history from the JSON Lines files of earlier versions. */
 final class HistoryFiles {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFiles.class);
   private static final List<String> NAMES = List.of("history.old.jsonl", "history.jsonl");
@@ -42,7 +42,8 @@ final class HistoryFiles {
       throws IOException {
     List<FinishedQuery> batch = new ArrayList<>();
     int unreadable = 0;
-    // Not Files.newBufferedReader, which fails on a last line that a crash cut inside a character.
+    // Avoid Files.newBufferedReader, which fails if a crash truncated the last line in the middle
+    // of a character.
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {

@@ -21,29 +21,37 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The table {@code query_history}, and the usage totals that are derived from it. Thread-safe. */
+/** Accesses the {@code query_history} table and the usage totals derived from it. Thread-safe. */
 final class HistoryRepository {
-  /** A newer version may have stored more fields. */
+  /** Ignores unknown fields, which a newer version may have stored. */
   static final ObjectMapper JSON = JsonMappers.LENIENT;
 
-  /** The table grows by a twentieth of its limit between two prunings. */
+  /** The table is pruned each time it has grown by a twentieth of its limit. */
   private static final int PRUNINGS = 20;
 
   private final Supplier<MetadataDatabase> database;
   private final int entriesMax;
 
-  /** Starts at zero, so that a short-lived process prunes too. */
+  /**
+   * Remaining inserts until the next pruning, by tenant. Starts at zero, so that a short-lived
+   * process also prunes.
+   */
   private final Map<String, Integer> untilPruning = new ConcurrentHashMap<>();
 
   /**
-   * @param entriesMax statements that are retained for a tenant
+   * Creates the repository.
+   *
+   * @param entriesMax maximum number of statements retained per tenant
    */
   HistoryRepository(Supplier<MetadataDatabase> database, int entriesMax) {
     this.database = database;
     this.entriesMax = entriesMax;
   }
 
-  /** Stores statements and counts their usage, once each however often they are passed. */
+  /**
+   * Stores statements and adds them to the usage totals. Idempotent: each statement is counted
+   * once.
+   */
   void insert(List<FinishedQuery> queries) {
     database
         .get()
@@ -111,7 +119,10 @@ final class HistoryRepository {
             });
   }
 
-  /** H2 reads an index in order only if ORDER BY names all of its columns. */
+  /**
+   * Lists statements, newest first. ORDER BY names all index columns, because otherwise H2 does not
+   * read the index in order.
+   */
   List<QueryStatus> list(Caller caller, int limit) {
     return caller.admin()
         ? select("tenant = ? ORDER BY tenant DESC, id DESC LIMIT ?", caller.tenant(), limit)

@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
  * that this process has buffered. Thread-safe.
  */
 public final class QueryHistory implements AutoCloseable {
-  /** Statements that are retained for a tenant. Usage totals are not affected by this limit. */
+  /**
+   * Maximum number of statements retained per tenant. Usage totals are not affected by this limit.
+   */
   public static final int ENTRIES_MAX = 50_000;
 
   private static final long BUFFER_BYTES_MAX = 48L << 20;
@@ -34,6 +36,8 @@ public final class QueryHistory implements AutoCloseable {
   private final BatchWriter<FinishedQuery> writer;
 
   /**
+   * Creates the history.
+   *
    * @param database called for each batch; may fail while the database is unavailable
    */
   public QueryHistory(Supplier<MetadataDatabase> database, AuditLog audit) {
@@ -59,18 +63,18 @@ public final class QueryHistory implements AutoCloseable {
           query.auditObject(),
           outcome);
     } else if (error != null && outcome.equals(ErrorCode.PERMISSION_DENIED.name())) {
-      // Not the statement's text: it may contain row values.
+      // Audit the error message, not the statement text, which may contain row values.
       audit.recordOnce(query.caller(), "query", error.message(), outcome);
     }
   }
 
-  /** The caller's own statements, or those of all users for an administrator; newest first. */
+  /** Lists the caller's statements, newest first. An administrator sees those of all users. */
   public List<QueryStatus> list(Caller caller, int limit) {
     writer.flush();
     return repository.list(caller, limit);
   }
 
-  /** The statement with this id, if the caller ran it or is an administrator. */
+  /** Returns the statement with this ID if the caller ran it or is an administrator. */
   public Optional<QueryStatus> find(String queryId, Caller caller) {
     if (!QUERY_ID.matcher(queryId).matches()) {
       return Optional.empty();
@@ -79,17 +83,17 @@ public final class QueryHistory implements AutoCloseable {
     return repository.find(queryId, caller);
   }
 
-  /** The caller's own usage, or that of all users for an administrator; the latest day first. */
+  /** Lists the caller's usage, latest day first. An administrator sees the usage of all users. */
   public List<QueryUsage> listUsage(Caller caller) {
     writer.flush();
     return repository.listUsage(caller);
   }
 
   /**
-   * Moves the history files of earlier versions into the database and deletes them. An import that
-   * is interrupted can be repeated.
+   * Imports the history files of earlier versions into the database and deletes them. An
+   * interrupted import can be repeated.
    *
-   * @param folder need not exist
+   * @param folder the directory of the files; does not have to exist
    * @param cluster the ComputeCluster that the statements are attributed to
    */
   public void importFiles(Path folder, String cluster) throws IOException {

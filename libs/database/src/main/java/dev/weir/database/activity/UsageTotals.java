@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The table {@code query_usage}: totals by day, user, origin and cluster. */
+/** Accesses the {@code query_usage} table, which holds totals by day, user, origin and cluster. */
 final class UsageTotals {
-  /** As long as the audit log. */
+  /** The same retention period as the audit log. */
   private static final long RETENTION_DAYS = 400;
 
   /** The kinds of statement for which the engine reports CPU time and scanned bytes. */
@@ -59,7 +59,10 @@ final class UsageTotals {
 
   private UsageTotals() {}
 
-  /** Adds statements. Rows are locked in a fixed order, so that gateways cannot deadlock. */
+  /**
+   * Adds statements to the totals. Rows are locked in a fixed order, so that gateways cannot
+   * deadlock.
+   */
   static void add(Connection connection, List<FinishedQuery> queries) throws SQLException {
     Map<Key, List<QueryStatus>> groups = new TreeMap<>(Comparator.comparing(Key::toString));
     queries.forEach(
@@ -93,7 +96,7 @@ final class UsageTotals {
         && MEASURED_KINDS.contains(String.valueOf(status.statementKind()));
   }
 
-  /** The caller's totals, or those of all users for an administrator; the latest day first. */
+  /** Lists the caller's totals, latest day first. An administrator sees the totals of all users. */
   static List<QueryUsage> list(Connection connection, Caller caller) throws SQLException {
     return Statements.list(
         connection,
@@ -119,7 +122,7 @@ final class UsageTotals {
         caller.id());
   }
 
-  /** Deletes the days that are past the retention. */
+  /** Deletes the totals that are older than the retention period. */
   static void prune(Connection connection, String tenant) throws SQLException {
     long today = TimeUnit.MILLISECONDS.toDays(Statements.now(connection));
     Statements.update(
