@@ -1,11 +1,11 @@
 import org.codelibs.opensearch.runner.OpenSearchRunner;
 
-/** Runs until its input ends, as it does with the test that started it. */
+/** Runs until standard input is closed, which happens when the parent test exits. */
 void main(String[] arguments) throws IOException {
   OpenSearchRunner runner = new OpenSearchRunner();
-  // Otherwise it takes ports of one range alone.
+  // Otherwise the runner accepts only ports in a fixed range.
   runner.setMaxHttpPort(-1);
-  // A request limit that tests can reach, and a zone for the test of allocation awareness.
+  // Set a request size limit that tests can reach, and a zone for the allocation awareness test.
   runner.onBuild(
       (node, settings) ->
           settings.put("http.max_content_length", "1mb").put("node.attr.zone", "a"));

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * People at two web servers that share a metadata DB and hear nothing of one another: each finds
- * out by itself.
+ * Tests collaborative editing on two web servers that share a metadata DB but no messaging, so that
+ * each must poll for changes.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
@@ -75,7 +75,7 @@ class SharedNotebooksIT {
   }
 
   @Test
-  void shouldGiveEverybodyWhatEachWritesAndStoresAndStoreIt() throws Exception {
+  void shouldDistributeAndSaveEditsAndExternalChanges() throws Exception {
     // Given
     store("both");
     TestingVisitor ada = visitor(warehouse.ada());
@@ -87,7 +87,7 @@ class SharedNotebooksIT {
       JsonNode joined = ada.await(each -> each.path("type").asText().equals("joined"));
       assertThat(joined.path("editable").asBoolean()).isTrue();
 
-      // When two write the same word at once
+      // When two users edit the same word concurrently
       ada.write(here, spec -> spec.replace("Why late", "Why so late"));
       other.write(there, spec -> spec.replace("FROM flights", "FROM flights -- ภาษาไทย 😀"));
 
@@ -99,7 +99,7 @@ class SharedNotebooksIT {
         Thread.sleep(20);
       }
 
-      // When somebody stores it past them
+      // When the notebook is stored outside of collaborative editing
       ObjectNode resource = (ObjectNode) one.notebooks().read(warehouse.ada(), "both").resource();
       ((ObjectNode) resource.path("spec")).put("description", "By kubectl");
       one.notebooks().put(warehouse.ada(), "both", resource.toString(), OptionalLong.empty());
@@ -109,7 +109,7 @@ class SharedNotebooksIT {
       ada.awaitText("By kubectl");
       assertThat(ada.spec()).isEqualTo(other.spec()).contains("😀", "Why so late");
 
-      // And nobody breaks it or writes without the right to
+      // And malformed or unauthorized edits are rejected
       assertRefused(ErrorCode.BAD_REQUEST, () -> here.edit(new byte[] {1, 2, 3, 4}));
       assertRefused(ErrorCode.PERMISSION_DENIED, () -> reading.edit(new byte[] {0, 0}));
       assertThat(other.spec()).isEqualTo(ada.spec());
@@ -125,7 +125,7 @@ class SharedNotebooksIT {
   }
 
   @Test
-  void shouldSayWhenItIsTooLongAndStoreItWhenItNoLongerIs() throws Exception {
+  void shouldReportAnOversizedNotebookAndSaveItOnceShortened() throws Exception {
     // Given
     store("long");
     TestingVisitor ada = visitor(warehouse.ada());
@@ -151,7 +151,7 @@ class SharedNotebooksIT {
   }
 
   @Test
-  void shouldBeWrittenByTheRolesThatItIsSharedWith() throws Exception {
+  void shouldAllowEditsByRolesItIsSharedWith() throws Exception {
     // Given
     store("ours");
     ObjectNode resource = (ObjectNode) one.notebooks().read(warehouse.ada(), "ours").resource();
@@ -159,7 +159,7 @@ class SharedNotebooksIT {
     ((ObjectNode) resource.path("spec")).set("grants", new ObjectMapper().readTree(grants));
     one.notebooks().put(warehouse.ada(), "ours", resource.toString(), OptionalLong.empty());
 
-    // When one of them writes, and would share it with everybody
+    // When a role member edits the notebook and tries to share it with all users
     TestingVisitor bob = visitor(warehouse.bob());
     try (Visit visit = one.notebooks().together().join(bob, "ours")) {
       bob.write(visit, spec -> spec.replace("Why late", "Ours").replace(grants, "[]"));
@@ -186,7 +186,7 @@ class SharedNotebooksIT {
   }
 
   @Test
-  void shouldKeepWhatReadersSayOfACellAndAskThoseWhoAreNamed() throws Exception {
+  void shouldStoreCommentsAndNotifyMentionedUsers() throws Exception {
     // Given
     store("talk");
     NotebookComments comments = one.notebooks().comments();
@@ -204,7 +204,7 @@ class SharedNotebooksIT {
           .extracting(AttentionItem::link)
           .contains("/n/talk#delays");
 
-      // When the cell gets another name, and an answer
+      // When the cell is renamed and the comment gets a reply
       ada.write(visit, spec -> spec.replace("\"delays\"", "\"by-origin\""));
       while (!stored(two, "talk").contains("by-origin")) {
         Thread.sleep(20);
@@ -238,7 +238,7 @@ class SharedNotebooksIT {
   }
 
   @Test
-  void shouldStoreWhatWasWrittenAtAServerThatIsGone() throws Exception {
+  void shouldSaveEditsLeftByAStoppedServer() throws Exception {
     // Given
     store("left");
     WebNode killed = server();

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Somebody who has a notebook open, with the document as they have it. */
+/** A participant with its own local copy of the notebook's document. */
 final class TestingVisitor implements Visitor {
   private final Caller caller;
   private final NotebookScript script;
@@ -59,7 +59,9 @@ final class TestingVisitor implements Visitor {
     notifyAll();
   }
 
-  /** Changes the notebook as a page does: the others see it when it was acknowledged. */
+  /**
+   * Edits the notebook as a browser would. Other participants see the edit once it is acknowledged.
+   */
   void write(SharedNotebooks.Visit visit, UnaryOperator<String> change) {
     String now = spec();
     Change made;
@@ -70,13 +72,13 @@ final class TestingVisitor implements Visitor {
     visit.edit(made.edit());
   }
 
-  /** What the notebook says here. */
+  /** Returns the notebook spec from this participant's copy. */
   synchronized String spec() {
     return script.read(document()).spec();
   }
 
   private NotebookDocument document() {
-    // Read anew each time: another id.
+    // Use a new ID to bypass the script's document cache.
     return new NotebookDocument(
         UUID.randomUUID().toString(),
         0,
@@ -87,14 +89,16 @@ final class TestingVisitor implements Visitor {
         parts.stream().skip(1).map(part -> new NotebookEdit(1, part)).toList());
   }
 
-  /** Returns when the notebook says so here; the test's own timeout ends it otherwise. */
+  /**
+   * Waits until this participant's copy contains the text. Only the test's timeout limits the wait.
+   */
   synchronized void awaitText(String text) throws InterruptedException {
     while (parts.isEmpty() || !spec().contains(text)) {
       wait();
     }
   }
 
-  /** The first message like that, waited for. */
+  /** Waits for the first message that matches. */
   synchronized JsonNode await(Predicate<JsonNode> wanted) throws InterruptedException {
     while (messages.stream().noneMatch(wanted)) {
       wait();

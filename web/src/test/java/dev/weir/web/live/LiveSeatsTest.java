@@ -17,20 +17,20 @@ class LiveSeatsTest {
   private final LiveSeats seats = new LiveSeats(new LiveConfig(3, 2, 1, 1));
 
   @Test
-  void shouldLimitAUserAndAllTogether() {
+  void shouldEnforcePerUserAndServerLimits() {
     // Given
     seats.take("a", ADA);
     seats.take("b", ADA);
 
-    // Then another tenant's user of the same name is somebody else
+    // Then a user with the same name in another tenant has a separate limit
     assertFull(ADA, "You have 2");
     seats.take("c", OTHER_ADA);
-    assertFull(OTHER_ADA, "server takes: 3");
+    assertFull(OTHER_ADA, "limit of WebSocket connections: 3");
     assertThat(seats.taken()).isEqualTo(3);
   }
 
   @Test
-  void shouldGiveASeatBackOnceAndOnlyThat() {
+  void shouldReleaseEachSlotOnlyOnce() {
     // Given
     seats.take("a", ADA);
     seats.take("b", ADA);

@@ -9,7 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which pages a browser may open a socket from. */
+/** Tests the origins from which a browser may open a WebSocket connection. */
 class OwnOriginTest {
 
   @ParameterizedTest
@@ -19,7 +19,7 @@ class OwnOriginTest {
     "https://weir.example, true, weir.example",
     "http://[::1]:7400, false, [::1]:7400",
   })
-  void shouldTakeItsOwn(String origin, boolean secure, String host) {
+  void shouldAcceptTheSameOrigin(String origin, boolean secure, String host) {
     assertThatCode(() -> OwnOrigin.require(origin, secure, host)).doesNotThrowAnyException();
   }
 
@@ -36,7 +36,7 @@ class OwnOriginTest {
     "http://sub.weir.example, false, weir.example",
     "weir.example, false, weir.example",
   })
-  void shouldRefuseOthers(String origin, boolean secure, String host) {
+  void shouldRejectOtherOrigins(String origin, boolean secure, String host) {
     assertThatThrownBy(() -> OwnOrigin.require(origin, secure, host))
         .isInstanceOfSatisfying(
             WeirException.class,

@@ -22,7 +22,7 @@ class GatewayChoiceTest {
   }
 
   @Test
-  void shouldGiveEachGatewayItsShare() {
+  void shouldDistributePrincipalsEvenly() {
     Map<String, Integer> shares = new HashMap<>();
     first(FOUR).forEach(gateway -> shares.merge(gateway, 1, Integer::sum));
 
@@ -31,7 +31,7 @@ class GatewayChoiceTest {
   }
 
   @Test
-  void shouldMoveOnlyTheShareOfAGatewayThatGoes() {
+  void shouldMoveOnlyThePrincipalsOfARemovedGateway() {
     List<String> three = FOUR.subList(0, 3);
     List<String> before = first(FOUR);
     List<String> after = first(three);

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every {@link SearchIndex} does. */
+/** The contract that every {@link SearchIndex} must satisfy. */
 public abstract class SearchIndexContractTest {
   private final String tenant = "tenant " + UUID.randomUUID();
 
-  /** The one that is tested; others write to it, too. */
+  /** Returns the index under test, which may be shared with other tests. */
   protected abstract SearchIndex index();
 
   @ParameterizedTest
@@ -35,7 +35,7 @@ public abstract class SearchIndexContractTest {
     "late_delay, a name of two words",
     "minuts avg, words of the text"
   })
-  void shouldFindWhatIsWrittenNearlySo(String text, String why) {
+  void shouldFindApproximateMatches(String text, String why) {
     // Given
     write(
         entry("a", "Delay of late café visits", "SELECT avg(minutes) FROM flights"),
@@ -48,14 +48,14 @@ public abstract class SearchIndexContractTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"zzz", "delay orders", "", " ", "*", "?", "\\", "\"", "(a AND", "tenant:x"})
-  void shouldFindNothingForWhatIsNotThere(String text) {
+  void shouldFindNothingWhenNoEntryMatches(String text) {
     write(entry("a", "Delay", ""), entry("b", "Orders", ""));
 
     assertThat(find(text)).isEmpty();
   }
 
   @Test
-  void shouldPreferNamesToTexts() {
+  void shouldRankNameMatchesAboveBodyMatches() {
     write(entry("text", "Orders", "all of the delay"), entry("name", "Delay", ""));
 
     assertThat(find("delay")).containsExactly("name", "text");
@@ -73,7 +73,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldLookThroughWhatOnePersonMade() {
+  void shouldFilterByOwner() {
     // Given
     write(
         new SearchEntry(HitKind.DASHBOARD, "a", "", "Delay", "", "", "Ana Maria", 1),
@@ -86,7 +86,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldKeepTenantsApart() {
+  void shouldIsolateTenants() {
     // Given
     String other = tenant + " too";
     write(entry("a", "Delay", ""));
@@ -112,7 +112,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldSayWhatItHasAndForgetWhatIsGone() {
+  void shouldReportStampsAndRemoveDeletedObjects() {
     // Given
     index()
         .write(
@@ -134,7 +134,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldFindTheOldUntilAllIsReplaced() {
+  void shouldServeOldEntriesUntilReplacementCompletes() {
     // Given
     index()
         .write(
@@ -172,7 +172,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldMarkWhatWasFoundAndLeaveTextsAsTheyAre() {
+  void shouldHighlightMatchesWithoutAlteringText() {
     // Given
     String body =
         "SELECT '<b>x</b>' AS café,\n avg(delay_minutes) FROM flights " + "-- and ".repeat(99);
@@ -199,7 +199,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldLetTheCallerChooseAmongTheBestOfMany() {
+  void shouldLetTheCallerSelectFromTheTopMatches() {
     // Given
     SearchEntry[] many =
         IntStream.range(0, 3_000)
@@ -233,7 +233,7 @@ public abstract class SearchIndexContractTest {
   }
 
   @Test
-  void shouldTakeLongTextsAndNames() {
+  void shouldIndexLongTextsAndNames() {
     write(entry("x".repeat(2_000), "Delay", "word ".repeat(40_000) + "end"));
 
     assertThat(find("end")).hasSize(1);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class SearchRankTest {
   @Test
   void shouldPreferTheBetterMatch() {
-    // Given names from the best answer to the worst
+    // Given names ordered from best to worst match
     List<String> names =
         List.of("Delay", "Delay by hour", "Airport delay", "predelayed", "hour of del and ay");
 

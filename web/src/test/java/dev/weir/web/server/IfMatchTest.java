@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class IfMatchTest {
   @Test
-  void shouldReadVersions() {
+  void shouldParseVersions() {
     assertThat(IfMatch.parse(null)).isEmpty();
     assertThat(IfMatch.parse(" * ")).isEmpty();
     assertThat(IfMatch.parse("7")).hasValue(7);

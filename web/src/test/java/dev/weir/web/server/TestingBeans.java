@@ -19,7 +19,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Files;
 
-/** What the process that web runs in gives it. */
+/** Provides the beans that the web component expects from its hosting process. */
 @Singleton
 public class TestingBeans {
   @Produces
@@ -82,7 +82,7 @@ public class TestingBeans {
         new OutputGuard(meta),
         coordination::jobs,
         () -> {
-          throw new IllegalStateException("nobody here writes files");
+          throw new IllegalStateException("these tests do not write files");
         });
   }
 

@@ -24,7 +24,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Web behind a real HTTP server. */
+/** Tests the web component behind a real HTTP server. */
 @QuarkusTest
 class WebHttpIT {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -45,8 +45,8 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldAskForATokenAtEveryCall() throws Exception {
-    // Given every call of the document, which needs no token itself, but signing in
+  void shouldRequireATokenForEveryOperation() throws Exception {
+    // Given all operations in the public OpenAPI document, except sign-in
     JsonNode document = json(get("/api/v1/openapi", Map.of("Accept", JSON)));
     int calls = 0;
     for (Iterator<Map.Entry<String, JsonNode>> paths = document.path("paths").fields();
@@ -93,7 +93,7 @@ class WebHttpIT {
     assertThat(header).doesNotContain(TestingWarehouse.BOB);
     assertThat(get("/api/v1/session", Map.of("Cookie", cookie)).statusCode()).isEqualTo(200);
 
-    // When a call that changes something does not prove that the app made it
+    // When a modifying request lacks the CSRF headers
     HttpResponse<String> forged =
         send("DELETE", "/api/v1/favourites/dashboard/on-time", Map.of("Cookie", cookie));
     HttpResponse<String> crossSite =
@@ -134,7 +134,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldAnswerAChartAndSayWhetherTheCacheHadIt() throws Exception {
+  void shouldServeAChartAndReportCacheHits() throws Exception {
     // Given
     String url = "/api/v1/dashboards/on-time/charts/days/data";
     String body = "{\"filters\": {\"delay\": {\"min\": 7, \"max\": 7}}}";
@@ -156,7 +156,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldRefuseBadBodiesWithTheirPlace() throws Exception {
+  void shouldRejectInvalidBodiesWithTheErrorPosition() throws Exception {
     // Given
     String url = "/api/v1/dashboards/on-time/charts/days/data";
 
@@ -216,7 +216,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldRefuseStaleVersions() throws Exception {
+  void shouldRejectStaleVersions() throws Exception {
     // Given
     long version =
         json(get("/api/v1/dashboards/on-time", bearer(TestingWarehouse.ADA)))
@@ -242,8 +242,8 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldRefuseHugeBodies() throws Exception {
-    // Given more than the limit, with and without a length
+  void shouldRejectOversizedBodies() throws Exception {
+    // Given bodies above the limit, with and without Content-Length
     byte[] huge = new byte[BodyLimitFilter.BODY_BYTES_MAX + 1_000_000];
     Arrays.fill(huge, (byte) ' ');
     HttpRequest.Builder request =
@@ -259,7 +259,7 @@ class WebHttpIT {
         status =
             client.send(request.copy().PUT(body).build(), BodyHandlers.ofString()).statusCode();
       } catch (IOException e) {
-        // The server closed the connection without reading the rest, as it may.
+        // The server may close the connection without reading the rest of the body.
         status = 413;
       }
       assertThat(status).isEqualTo(413);
@@ -268,7 +268,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldAnswerUnknownPathsAsErrors() throws Exception {
+  void shouldReturnAnErrorBodyForUnknownPaths() throws Exception {
     HttpResponse<String> unknown = get("/api/v1/nothing", bearer(TestingWarehouse.ADA));
     assertThat(unknown.statusCode()).isEqualTo(404);
     assertThat(error(unknown).path("code").asText()).isEqualTo("RESOURCE_NOT_FOUND");
@@ -281,7 +281,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldKeepRolesForAdministrators() throws Exception {
+  void shouldRestrictRolesToAdministrators() throws Exception {
     // Given
     String role =
         """
@@ -320,7 +320,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldServeTheApp() throws Exception {
+  void shouldServeTheUi() throws Exception {
     // When
     HttpResponse<String> page = get("/d/on-time?origin=ORD", Map.of("Accept", "text/html"));
     HttpResponse<String> script = get("/assets/main-1a2b3c.js", Map.of("Accept-Encoding", "gzip"));
@@ -349,7 +349,7 @@ class WebHttpIT {
   }
 
   @Test
-  void shouldReadEverythingElse() throws Exception {
+  void shouldServeTheRemainingReadEndpoints() throws Exception {
     for (String url :
         List.of(
             "/api/v1/home",

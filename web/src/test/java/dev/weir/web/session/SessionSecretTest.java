@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 class SessionSecretTest {
   @Test
-  void shouldOpenWhatItSealed() {
+  void shouldDecryptASealedToken() {
     // Given
     SessionSecret secret = SessionSecret.random();
     String sealed = secret.seal("weir_token_ä");
 
-    // Then only the same secret opens it
+    // Then only the same secret can decrypt the token
     assertThat(SessionSecret.parse(secret.text()).orElseThrow().open(sealed))
         .isEqualTo("weir_token_ä");
     assertThat(sealed).doesNotContain("token");
@@ -29,7 +29,7 @@ class SessionSecretTest {
   }
 
   @Test
-  void shouldKnowCookiesThatAreNotOurs() {
+  void shouldRejectMalformedCookies() {
     assertThat(SessionSecret.parse("")).isEmpty();
     assertThat(SessionSecret.parse("x")).isEmpty();
     assertThat(SessionSecret.parse("%%%")).isEmpty();

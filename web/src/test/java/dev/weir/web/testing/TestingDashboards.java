@@ -1,10 +1,10 @@
 package dev.weir.web.testing;
 
-/** Resources to store, as a person would send them. */
+/** Dashboard and notebook resources for tests, as JSON request bodies. */
 public final class TestingDashboards {
   private TestingDashboards() {}
 
-  /** A dashboard that is right in every respect. */
+  /** Returns a valid dashboard. */
   public static String onTime(String title) {
     return """
     {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard",
@@ -33,7 +33,7 @@ public final class TestingDashboards {
         .formatted(title);
   }
 
-  /** A dashboard with a mistake of each sort. */
+  /** Returns a dashboard with one error of each kind. */
   public static String broken() {
     return """
     {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "on-time"},
@@ -55,7 +55,7 @@ public final class TestingDashboards {
     """;
   }
 
-  /** A notebook of each type of cell. */
+  /** Returns a notebook that contains every type of cell. */
   public static String notebook(String title) {
     return """
     {"apiVersion": "weir.dev/v1alpha1", "kind": "Notebook", "metadata": {"name": "why-late"},

@@ -29,8 +29,8 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 
 /**
- * A gateway over one in-memory DuckDB whose schema {@code default} is the warehouse. Filters become
- * temporary views in front of the tables; results are cached for ever.
+ * A gateway backed by one in-memory DuckDB, whose {@code default} schema is the warehouse. Filters
+ * are implemented as temporary views that shadow the tables. Results are cached indefinitely.
  */
 public final class TestingGateway implements QueryGateway, AutoCloseable {
   private final DuckDBConnection database;
@@ -41,7 +41,7 @@ public final class TestingGateway implements QueryGateway, AutoCloseable {
 
   public TestingGateway(String... statements) {
     try {
-      // Not by DriverManager, which forgets drivers when a Quarkus test has run before.
+      // Bypass DriverManager, which loses its drivers after a Quarkus test has run.
       database = (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", new Properties());
       try (Statement statement = database.createStatement()) {
         statement.execute("CREATE SCHEMA \"default\"");
@@ -55,12 +55,12 @@ public final class TestingGateway implements QueryGateway, AutoCloseable {
     }
   }
 
-  /** Every query from now on fails as if no cluster were there. */
+  /** Sets whether queries fail as if no cluster were available. */
   public void setUnavailable(boolean value) {
     unavailable = value;
   }
 
-  /** Changes the warehouse behind everybody's back. */
+  /** Executes SQL directly, bypassing the gateway and its cache. */
   public void execute(String sql) {
     try (Statement statement = database.createStatement()) {
       statement.execute(sql);
@@ -70,12 +70,12 @@ public final class TestingGateway implements QueryGateway, AutoCloseable {
     }
   }
 
-  /** What {@link #run} was asked, in order. */
+  /** Returns the requests passed to {@link #run}, in order. */
   public synchronized List<QueryRequest> requests() {
     return List.copyOf(requests);
   }
 
-  /** Statements that DuckDB ran. */
+  /** Returns the number of statements that DuckDB executed. */
   public int runs() {
     return runs.get();
   }
@@ -132,7 +132,9 @@ public final class TestingGateway implements QueryGateway, AutoCloseable {
     }
   }
 
-  /** By name, as the engine does it; a star is all of them. */
+  /**
+   * Determines the columns that a query reads by name, like the engine. A star matches all columns.
+   */
   private static List<String> columnsRead(Connection connection, String table, String sql)
       throws SQLException {
     List<String> columns = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A query that has succeeded, with its rows as JSON. */
+/** A handle for a successful query, with its rows as JSON. */
 final class TestingHandle implements QueryHandle {
   static final long SNAPSHOT_MILLIS = 1_700_000_000_000L;
 

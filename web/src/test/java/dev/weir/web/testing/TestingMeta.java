@@ -35,14 +35,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Table;
 
-/** The meta service in memory, behind a real in-process gRPC channel. */
+/** An in-memory meta service behind a real in-process gRPC channel. */
 public final class TestingMeta extends MetaServiceImplBase implements AutoCloseable {
   private final Map<String, Map<String, Shown>> visible = new ConcurrentHashMap<>();
   private final Map<String, Role> roles = new TreeMap<>();
   private final Server server;
   private final ManagedChannel channel;
 
-  /** A table as somebody may know it; where its metadata is changes with each commit. */
+  /**
+   * A table that is visible to a principal. It holds the live table because the metadata location
+   * changes with each commit.
+   */
   private record Shown(String name, Table table, Policy policy) {
     Relation relation() {
       return Relation.newBuilder()
@@ -71,7 +74,7 @@ public final class TestingMeta extends MetaServiceImplBase implements AutoClosea
     return MetaServiceGrpc.newBlockingStub(channel);
   }
 
-  /** From now on {@code principal} may know of the table. */
+  /** Makes the table visible to {@code principal} under the given policy. */
   public void show(String principal, String name, Table table, Policy.Builder policy) {
     Policy seen = policy.addPrivileges(Privilege.SELECT).setHash("h").build();
     visible
@@ -94,7 +97,7 @@ public final class TestingMeta extends MetaServiceImplBase implements AutoClosea
     observer.onCompleted();
   }
 
-  /** Ada, who is an administrator, Eve, and the guest of any role. */
+  /** Lists ada, who is an administrator, eve, and the guest of any role. */
   @Override
   public void listPrincipals(
       ListPrincipalsRequest request, StreamObserver<ListPrincipalsResponse> observer) {

@@ -34,9 +34,9 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
 
 /**
- * A warehouse of one table, {@code default.flights}, for three principals: {@code ada} is an
- * administrator, {@code bob} sees the table through a row filter and a mask, {@code eve} sees
- * nothing.
+ * A warehouse with one table, {@code default.flights}, and three principals: {@code ada} is an
+ * administrator, {@code bob} sees the table through a row filter and a mask, and {@code eve} has no
+ * access.
  */
 public final class TestingWarehouse implements AutoCloseable {
   public static final String ADA = "token-of-ada";
@@ -90,7 +90,10 @@ public final class TestingWarehouse implements AutoCloseable {
     callers.put(EVE, new Caller("default", "eve", "Eve", List.of(), false));
   }
 
-  /** The dependencies of a web node, with a metadata DB in the folder; closed with this. */
+  /**
+   * Creates the dependencies of a web node, with a metadata DB in {@code folder}. They are closed
+   * with this warehouse.
+   */
   public WebNode.Ports ports(Path folder) {
     MetadataDatabase database = MetadataDatabase.open(DatabaseConfig.onDisk(folder));
     WebNode.Ports ports =
@@ -130,7 +133,7 @@ public final class TestingWarehouse implements AutoCloseable {
     return catalog;
   }
 
-  /** Knows the three tokens until they are revoked. */
+  /** Returns an authenticator that accepts the three tokens until they are revoked. */
   public Authenticator authenticator() {
     return token -> {
       Caller caller = callers.get(token);
@@ -142,7 +145,7 @@ public final class TestingWarehouse implements AutoCloseable {
     };
   }
 
-  /** Makes a token for one more principal without rights. */
+  /** Adds a token for another principal without privileges. */
   public void addToken(String token, String principal) {
     callers.put(token, new Caller("default", principal, principal, List.of(), false));
   }

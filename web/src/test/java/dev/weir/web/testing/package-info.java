@@ -1,4 +1,4 @@
-/** Hand-written stand-ins for the parts that web asks. */
+/** Hand-written fakes of the components that the web component depends on. */
 @NullMarked
 package dev.weir.web.testing;
 

@@ -38,7 +38,7 @@ class UiFilesTest {
   }
 
   @Test
-  void shouldPreferTheSmallestVariantThatIsAccepted() {
+  void shouldPreferTheSmallestAcceptedEncoding() {
     assertThat(body("/assets/main-1a2b.js", "gzip, deflate, br")).isEqualTo("brotli");
     assertThat(body("/assets/main-1a2b.js", "gzip")).isEqualTo("gzip");
     assertThat(body("/assets/main-1a2b.js", "br;q=0, gzip;q=0.5")).isEqualTo("gzip");
@@ -46,7 +46,7 @@ class UiFilesTest {
   }
 
   @Test
-  void shouldKeepHashedFilesForEverAndThePageNot() {
+  void shouldMarkOnlyHashedFilesAsImmutable() {
     UiFile script = files.find("/assets/main-1a2b.js", "br", false).orElseThrow();
     UiFile page = files.find("/", "br", true).orElseThrow();
     assertThat(script.immutable()).isTrue();
@@ -57,7 +57,7 @@ class UiFilesTest {
   }
 
   @Test
-  void shouldAnswerRoutesWithThePage() {
+  void shouldServeTheIndexPageForRoutes() {
     assertThat(body("/d/on-time", "")).startsWith("<!doctype");
     assertThat(files.find("/catalog/default/flights.v2", "", true)).isPresent();
     assertThat(files.find("/catalog/default/flights.v2", "", false)).isEmpty();
@@ -66,7 +66,7 @@ class UiFilesTest {
   }
 
   @Test
-  void shouldNotLeaveItsFolder() {
+  void shouldRejectPathTraversal() {
     assertThat(files.find("/../secret.json", "", false)).isEmpty();
     assertThat(files.find("/assets/../../secret.json", "", false)).isEmpty();
     assertThat(files.find("//secret.json", "", false)).isEmpty();

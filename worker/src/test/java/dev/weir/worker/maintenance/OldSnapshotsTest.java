@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class OldSnapshotsTest {
   private static final Instant NEXT_MONTH = Instant.now().plus(Duration.ofDays(30));
 
-  /** A table with three snapshots. */
+  /** Creates a table with three snapshots. */
   private static Table table(Map<String, String> properties) {
     InMemoryCatalog catalog = new InMemoryCatalog();
     catalog.initialize("test", Map.of());
@@ -43,7 +43,7 @@ class OldSnapshotsTest {
   }
 
   @Test
-  void shouldKeepTheHistoryOfATableWithoutRetention() {
+  void shouldRetainAllSnapshotsWithoutARetentionPeriod() {
     assertThat(OldSnapshots.count(table(Map.of()), NEXT_MONTH)).isZero();
   }
 
@@ -100,7 +100,7 @@ class OldSnapshotsTest {
   }
 
   @Test
-  void shouldLetGoOfWhatRetentionNoLongerWants() {
+  void shouldExpireSnapshotsBeyondTheRetentionPeriod() {
     Map<String, String> days = Map.of(TableProperties.MAX_SNAPSHOT_AGE_MS, "86400000");
     assertThat(OldSnapshots.count(table(days), NEXT_MONTH)).isEqualTo(2);
     assertThat(OldSnapshots.count(table(days), Instant.now())).isZero();

@@ -30,11 +30,11 @@ class AlertTest {
     assertThat(alert(AlertOperator.ABOVE, "[[0.1],[0.2]]").holds()).isFalse();
     assertThat(alert(AlertOperator.BELOW, "[[1],[\"-Infinity\"]]").holds()).isTrue();
     assertThatThrownBy(() -> alert(AlertOperator.ABOVE, "[[0.1],[\"NaN\"]]"))
-        .hasMessageContaining("\"NaN\" in row 2, which is no number");
+        .hasMessageContaining("\"NaN\" in row 2, which is not a number");
   }
 
   @Test
-  void shouldCheckTheOnlyNumericColumnAndRefuseSeveral() {
+  void shouldCheckTheOnlyNumericColumnAndRejectSeveral() {
     assertThat(alert(AlertOperator.ABOVE, "[[\"7\",0.2]]", "VARCHAR", "DECIMAL(3,1)").text())
         .isEqualTo("0.2, not above 0.3");
     assertThatThrownBy(() -> alert(AlertOperator.ABOVE, "[[7,0.2]]", "INTEGER", "DOUBLE"))
@@ -51,18 +51,18 @@ class AlertTest {
     "EQUAL, 0.300, true",
     "NOT_EQUAL, 0.3, false"
   })
-  void shouldCompareTheFigure(AlertOperator operator, String figure, boolean holds) {
+  void shouldCompareTheValueWithTheThreshold(AlertOperator operator, String figure, boolean holds) {
     assertThat(alert(operator, "[[" + figure + "]]").holds()).isEqualTo(holds);
-    // A decimal is a text in JSON.
+    // Decimals are strings in JSON.
     assertThat(alert(operator, "[[\"" + figure + "\"]]").holds()).isEqualTo(holds);
   }
 
   @Test
-  void shouldNotAlertWithoutAFigure() {
+  void shouldNotAlertWithoutAValue() {
     assertThat(alert(AlertOperator.BELOW, "[]").holds()).isFalse();
     assertThat(alert(AlertOperator.BELOW, "[[null]]").holds()).isFalse();
     assertThatThrownBy(() -> alert(AlertOperator.BELOW, "[[\"many\"]]"))
-        .hasMessageContaining("\"many\", which is no number");
+        .hasMessageContaining("\"many\", which is not a number");
     assertThat(alert(AlertOperator.ABOVE, "[[0.34]]").text()).isEqualTo("0.34, above 0.3");
   }
 
@@ -73,7 +73,7 @@ class AlertTest {
     "1234567.891, 1234568",
     "12.3456, 12.35"
   })
-  void shouldWriteTheFigureAsShortAsItIsClear(String figure, String text) {
+  void shouldRoundTheValueUnlessThatChangesTheComparison(String figure, String text) {
     assertThat(alert(AlertOperator.ABOVE, "[[" + figure + "]]").text())
         .isEqualTo(text + ", above 0.3");
   }

@@ -38,7 +38,7 @@ class DeliveryRetriesTest {
   }
 
   @Test
-  void shouldWaitAsLongAsTheServiceAsksWithinALimit() {
+  void shouldHonorRetryAfterUpToALimit() {
     assertThat(DeliveryRetries.findDelay(Duration.ZERO, Duration.ofHours(2)))
         .contains(Duration.ofHours(2));
     assertThat(DeliveryRetries.findDelay(Duration.ZERO, Duration.ofSeconds(1)))

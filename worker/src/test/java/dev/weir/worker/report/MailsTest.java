@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logins and refusals, over SMTP and HTTP on loopback. */
+/** Tests SMTP authentication and rejections against SMTP and HTTP servers on loopback. */
 class MailsTest {
   private static final Mails.Mail MAIL =
       new Mails.Mail(
@@ -131,7 +131,7 @@ class MailsTest {
 
   @ParameterizedTest
   @CsvSource({"535 5.7.3 Authentication unsuccessful", "334 eyJzdGF0dXMiOiI0MDEifQ=="})
-  void shouldNotReuseARefusedToken(String reply) throws IOException {
+  void shouldNotReuseARejectedToken(String reply) throws IOException {
     useOauth();
     server.reply("AUTH", reply);
 
@@ -158,7 +158,7 @@ class MailsTest {
   }
 
   @Test
-  void shouldRefuseATokenUrlWithoutTls() throws IOException {
+  void shouldRejectATokenUrlWithoutTls() throws IOException {
     useOauth();
     secret("tokenUrl", "http://127.0.0.2:" + provider.getAddress().getPort() + "/token");
 
@@ -167,8 +167,9 @@ class MailsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "AUTH, 454 4.7.0 Temporary authentication failure, UNAVAILABLE, cannot authenticate now",
-    "AUTH, 535 5.7.8 Bad credentials, INVALID_CONFIGURATION, refuses the name or the password",
+    "AUTH, 454 4.7.0 Temporary authentication failure, UNAVAILABLE, failed temporarily",
+    "AUTH, 535 5.7.8 Bad credentials, INVALID_CONFIGURATION, rejected the user name or "
+        + "password",
     "MAIL, 451 4.3.0 Try later, UNAVAILABLE, Try later",
     "MAIL, 530 5.7.0 Authentication required, INVALID_CONFIGURATION, requires a login",
     "MAIL, 550 5.7.1 Sender denied, BAD_REQUEST, Check the sender address",
@@ -201,7 +202,7 @@ class MailsTest {
   }
 
   @Test
-  void shouldNotUploadAMailAboveTheAnnouncedLimit() {
+  void shouldNotUploadAnEmailAboveTheAdvertisedLimit() {
     // The attachment fits; its Base64 encoding does not.
     server.offer("SIZE 4000");
 

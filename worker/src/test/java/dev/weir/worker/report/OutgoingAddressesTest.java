@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Decisions about names and numbers; nothing is asked or reached. */
+/** Tests the policy on host names and IP literals, without any network access. */
 class OutgoingAddressesTest {
   private static final OutgoingAddresses STRICT = new OutgoingAddresses(List.of());
 
@@ -46,14 +46,14 @@ class OutgoingAddressesTest {
         "2001:0:7f00:1::",
         "ff02::1"
       })
-  void shouldRefuseWhatIsNotPublic(String address) {
+  void shouldBlockNonPublicAddresses(String address) {
     assertThat(allows(STRICT, "hooks.example.com", address)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"1.1.1.1", "172.15.0.1", "172.32.0.1", "93.184.216.34", "2606:4700::1111"})
-  void shouldAllowWhatIsPublic(String address) {
+  void shouldAllowPublicAddresses(String address) {
     assertThat(allows(STRICT, "hooks.example.com", address)).isTrue();
   }
 
@@ -70,7 +70,7 @@ class OutgoingAddressesTest {
   }
 
   @Test
-  void shouldAllowWhatTheInstallationNames() {
+  void shouldAllowAddressesOnTheAllowList() {
     OutgoingAddresses some =
         new OutgoingAddresses(List.of("Chat.example.com", "10.1.0.0/16", "127.0.0.1"));
 
@@ -83,7 +83,7 @@ class OutgoingAddressesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"10.1.0.0/33", "1.2.3.4.5"})
-  void shouldRefuseNetworksThatAreNone(String text) {
+  void shouldRejectMalformedRanges(String text) {
     assertThatThrownBy(() -> new OutgoingAddresses(List.of(text)))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining(text);

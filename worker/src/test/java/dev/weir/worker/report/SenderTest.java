@@ -20,7 +20,7 @@ class SenderTest {
   @TempDir private Path secrets;
 
   @Test
-  void shouldTellAnAddressThatIsRefusedFromAServerThatIsBusy() throws IOException {
+  void shouldDistinguishARejectedAddressFromABusyServer() throws IOException {
     try (TestingMailServer server = new TestingMailServer()) {
       // Given
       Mails mails =
@@ -35,7 +35,7 @@ class SenderTest {
       WeirException busy = failure(mails, "busy@example.com");
       WeirException odd = failure(mails, "ada..l@example.com");
 
-      // Then only what may pass is tried again
+      // Then only the transient failure is retryable
       assertThat(server.taken()).singleElement().asString().contains("ada@example.com");
       assertThat(gone.code()).isEqualTo(ErrorCode.BAD_REQUEST);
       assertThat(gone).hasMessageContaining("no such user");
@@ -53,8 +53,8 @@ class SenderTest {
   }
 
   @Test
-  void shouldGiveUpOnAServiceThatHangs() throws IOException {
-    // Given a server that takes connections and says nothing
+  void shouldTimeOutOnAnUnresponsiveWebhook() throws IOException {
+    // Given a server that accepts connections but never responds
     try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
       Webhooks webhooks =
           new Webhooks(new OutgoingAddresses(List.of("127.0.0.1")), Duration.ofMillis(100));
@@ -71,7 +71,9 @@ class SenderTest {
 
       // Then
       assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
-      assertThat(failure).hasMessageContaining("does not answer").hasMessageNotContaining("secret");
+      assertThat(failure)
+          .hasMessageContaining("is not responding")
+          .hasMessageNotContaining("secret");
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A mail server on this machine that refuses some addresses, as real ones do. */
+/** A local SMTP server that rejects some addresses, as real servers do. */
 final class TestingMailServer implements AutoCloseable {
   private final ServerSocket socket;
   private final List<String> taken = new CopyOnWriteArrayList<>();
@@ -33,17 +33,17 @@ final class TestingMailServer implements AutoCloseable {
     return URI.create("smtp://127.0.0.1:" + socket.getLocalPort() + "?tls=none");
   }
 
-  /** Lines that began with RCPT and were not refused. */
+  /** Returns the accepted RCPT commands. */
   List<String> taken() {
     return taken;
   }
 
-  /** The mechanism and the decoded initial response of each AUTH command. */
+  /** Returns the mechanism and the decoded initial response of each AUTH command. */
   List<String> logins() {
     return logins;
   }
 
-  /** Sets the extension that the reply to EHLO announces. */
+  /** Sets the extension advertised in the EHLO reply. */
   void offer(String replacement) {
     extension = replacement;
   }
@@ -58,7 +58,7 @@ final class TestingMailServer implements AutoCloseable {
       try (Socket client = socket.accept()) {
         talk(client);
       } catch (IOException e) {
-        // The client has not waited for the reply to QUIT, or the server is closed.
+        // The client did not wait for the QUIT reply, or the server was closed.
       }
     }
   }
@@ -90,7 +90,7 @@ final class TestingMailServer implements AutoCloseable {
       } else if (command.equals("DATA")) {
         say(out, "354 go on");
         while (!".".equals(in.readLine())) {
-          // A letter that nobody reads.
+          // Discard the message body.
         }
         say(out, replies.getOrDefault(".", "250 taken"));
       } else {

@@ -44,7 +44,7 @@ class WebhookMessageTest {
   }
 
   @Test
-  void shouldSayHowManyRowsAndColumnsAChatMessageOmits() {
+  void shouldReportRowsAndColumnsOmittedFromAChatMessage() {
     assertThat(message(WebhookType.SLACK, 12, null).path("text").asText())
         .contains(LONG_NUMBER + "  [1,2]", "first 10 of 12 rows", "first 5 of 7 columns");
     assertThat(message(WebhookType.TEAMS, 10, 4_000L).toString())

@@ -84,7 +84,7 @@ class WorkerIT {
   }
 
   @Test
-  void shouldDoJobsAndSayHowTheyWent() throws InterruptedException {
+  void shouldRunJobsAndRecordTheirOutcomes() throws InterruptedException {
     AtomicInteger tries = new AtomicInteger();
     JobMetrics shown = new JobMetrics(metrics, queue);
     try (Worker ignored =
@@ -111,7 +111,7 @@ class WorkerIT {
   }
 
   @Test
-  void shouldNotTryAgainWhatCannotWorkAndSurviveADefect() throws InterruptedException {
+  void shouldNotRetryPermanentFailuresAndSurviveUnexpectedExceptions() throws InterruptedException {
     try (Worker ignored =
         worker(
             new JobMetrics(metrics, queue),
@@ -129,7 +129,7 @@ class WorkerIT {
   }
 
   @Test
-  void shouldStopAJobThatIsCancelled() throws InterruptedException {
+  void shouldStopACancelledJob() throws InterruptedException {
     try (Worker ignored =
         worker(
             new JobMetrics(metrics, queue),
@@ -148,7 +148,7 @@ class WorkerIT {
   }
 
   @Test
-  void shouldLeaveItsJobsToTheNextWorkerWhenItStops() throws InterruptedException {
+  void shouldReleaseItsJobsToAnotherWorkerOnShutdown() throws InterruptedException {
     // Given
     JobMetrics shown = new JobMetrics(metrics, queue);
     CountDownLatch begun = new CountDownLatch(1);

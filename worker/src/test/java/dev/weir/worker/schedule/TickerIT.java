@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Schedules over a real database, by a clock that the test sets. */
+/** Tests schedules against a real database with a test-controlled clock. */
 class TickerIT {
   private static final Instant NINE = Instant.parse("2026-01-05T09:00:00Z");
   private static final ContentKey KEY = new ContentKey("default", ContentKind.NOTEBOOK, "a");
@@ -43,8 +43,8 @@ class TickerIT {
   private Coordination coordination;
   private JobQueue queue;
 
-  /** Leads to nobody: no schedule here asks for tables. */
-  private final ManagedChannel nobody = InProcessChannelBuilder.forName("nobody").build();
+  /** A channel without a server, because no schedule in this test has table triggers. */
+  private final ManagedChannel nobody = InProcessChannelBuilder.forName("unconnected").build();
 
   @BeforeEach
   void open() {
@@ -96,7 +96,7 @@ class TickerIT {
   }
 
   @Test
-  void shouldQueueOneJobForEachTime() throws InterruptedException {
+  void shouldSubmitOneJobPerScheduledTime() throws InterruptedException {
     // Given
     store(1, cron("*/1 * * * *"));
     Ticker ticker = ticker();
@@ -105,7 +105,7 @@ class TickerIT {
     other.tick(NINE, true);
     assertThat(jobs()).isEmpty();
 
-    // When two schedulers think that they lead
+    // When two schedulers both act as leader
     for (int minute = 1; minute <= 3; minute++) {
       ticker.tick(minute(minute), true);
       other.tick(minute(minute), true);
@@ -122,7 +122,7 @@ class TickerIT {
   }
 
   @Test
-  void shouldQueueTheNextReportWhileADeliveryIsRetried() throws InterruptedException {
+  void shouldSubmitTheNextReportWhileADeliveryIsRetried() throws InterruptedException {
     // Given
     ContentKey key = new ContentKey("default", ContentKind.REPORT, "r");
     String resource = "{\"kind\": \"Report\", \"spec\": {" + cron("* * * * *") + "}}";
@@ -148,12 +148,12 @@ class TickerIT {
   }
 
   @Test
-  void shouldMakeUpForMissedTimesOnce() throws InterruptedException {
+  void shouldCatchUpMissedTimesWithOneJob() throws InterruptedException {
     // Given
     store(1, cron("0 * * * *"));
     ticker().tick(NINE, true);
 
-    // When nothing runs for a day, and another scheduler starts then
+    // When no scheduler runs for a day, and then a new one starts
     Instant nextDay = NINE.plus(Duration.ofHours(24)).plusSeconds(90);
     Ticker later = ticker();
     later.tick(nextDay, true);
@@ -167,7 +167,7 @@ class TickerIT {
   }
 
   @Test
-  void shouldLeaveOutATimeWhileTheJobBeforeRuns() throws InterruptedException {
+  void shouldSkipATimeWhileThePreviousJobRuns() throws InterruptedException {
     store(1, cron("*/1 * * * *"));
     Ticker ticker = ticker();
     ticker.tick(NINE, true);
@@ -183,7 +183,7 @@ class TickerIT {
   }
 
   @Test
-  void shouldFollowAScheduleThatChanges() {
+  void shouldFollowScheduleChanges() {
     store(1, cron("0 12 * * *"));
     Ticker ticker = ticker();
     ticker.tick(NINE, true);
@@ -192,7 +192,7 @@ class TickerIT {
     ticker.tick(minute(5), true);
     assertThat(jobs()).hasSize(1);
 
-    // What makes no sense, as older releases took it, and no schedule at all
+    // An invalid schedule, which older releases accepted, and then no schedule
     store(3, cron("often"));
     ticker.tick(minute(10), true);
     store(4, "\"title\": \"A\"");
@@ -201,8 +201,8 @@ class TickerIT {
   }
 
   @Test
-  void shouldNotWaitForAClockThatWasWrong() throws InterruptedException {
-    // Given a time that was worked out when the clock was a year ahead
+  void shouldRecoverWhenTheClockIsSetBack() throws InterruptedException {
+    // Given a next run time computed while the clock was a year ahead
     store(1, cron("*/1 * * * *"));
     Ticker ticker = ticker();
     ticker.tick(NINE.plus(Duration.ofDays(365)), true);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long") // fetches and starts an OpenSearch
+@Tag("long") // downloads and starts OpenSearch
 class OpenSearchIndexIT extends SearchIndexContractTest {
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
 
@@ -50,7 +50,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
     server.close();
   }
 
-  /** That of a web server whose clock stands still. */
+  /** Returns the index client of a web server with a fixed clock. */
   private static OpenSearchIndex at(Instant time) {
     return new OpenSearchIndex(server.config(), () -> time);
   }
@@ -61,7 +61,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   }
 
   @Test
-  void shouldKeepTheNewerOfWhatTwoWebServersWrite() {
+  void shouldRetainTheNewerOfTwoConcurrentWrites() {
     try (OpenSearchIndex early = at(NOW);
         OpenSearchIndex late = at(NOW.plusSeconds(1))) {
       // Given
@@ -79,7 +79,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   }
 
   @Test
-  void shouldSeeAfterAMinuteWhatHasBecomeOfTheIndex() throws Exception {
+  void shouldReloadIndexStateAfterAMinute() throws Exception {
     // Given
     Instant[] time = {NOW};
     try (OpenSearchIndex other = new OpenSearchIndex(server.config(), () -> time[0])) {
@@ -106,7 +106,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   }
 
   @Test
-  void shouldLeaveNoOldIndexBehind() throws Exception {
+  void shouldDeleteOldIndexesAfterARebuild() throws Exception {
     // Given
     index.write("rebuilt", List.of(object("k", "1", entry("a", "Delay", ""))));
 
@@ -179,19 +179,19 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithoutThePassword() {
+  void shouldReportFailuresWithoutThePassword() {
     SearchConfig nobody = SearchConfig.parse("http://ada:secret@127.0.0.1:1");
     try (OpenSearchIndex away = new OpenSearchIndex(nobody, () -> NOW)) {
       assertThatThrownBy(away::product)
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
-          .hasMessageStartingWith("OpenSearch at http://127.0.0.1:1 does not answer")
+          .hasMessageStartingWith("OpenSearch at http://127.0.0.1:1 is not responding")
           .hasMessageNotContaining("secret");
     }
   }
 
   @Test
-  void shouldServeWebServersWhichFindEverythingWithoutIt(@TempDir Path data) throws Exception {
+  void shouldFallBackToLocalIndexesWhileOpenSearchIsDown(@TempDir Path data) throws Exception {
     try (TestingWarehouse warehouse = new TestingWarehouse();
         WebNode one = web(data, warehouse);
         WebNode other = web(data, warehouse)) {

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is sent to a server that wants a password, has an authority of its own, and fails. */
+/**
+ * Tests the connection against a server that requires a password, uses a private CA, and returns
+ * errors.
+ */
 class OpenSearchLinkTest {
   private static final String SECRET = "a secret";
   private static final String OK =
@@ -44,7 +47,7 @@ class OpenSearchLinkTest {
   private static HttpsServer server;
   private static Path authority;
 
-  /** Of the next answers; then 200. */
+  /** Status codes of the next responses. Later responses are 200. */
   private static final Queue<Integer> STATUSES = new ConcurrentLinkedQueue<>();
 
   private static final Queue<String> PASSES = new ConcurrentLinkedQueue<>();
@@ -129,7 +132,7 @@ class OpenSearchLinkTest {
   }
 
   @Test
-  void shouldProveItselfAtOnceToAServerThatDoesToo() {
+  void shouldAuthenticatePreemptivelyToATrustedServer() {
     assertThat(ask(authority)).isEqualTo("3.8.0");
 
     String pass = Base64.getEncoder().encodeToString(("ada:" + SECRET).getBytes());
@@ -137,13 +140,13 @@ class OpenSearchLinkTest {
   }
 
   @Test
-  void shouldTellNothingToAServerThatNobodyVouchesFor() {
-    assertUnavailable(null, "does not answer");
+  void shouldSendNothingToAnUntrustedServer() {
+    assertUnavailable(null, "is not responding");
     assertThat(PASSES).isEmpty();
   }
 
   @Test
-  void shouldAskOnceMoreWhenThatMayHelp() {
+  void shouldRetryOnceAfterATransientFailure() {
     STATUSES.add(503);
     assertThat(ask(authority)).isEqualTo("3.8.0");
     assertThat(PASSES).hasSize(2);
@@ -154,9 +157,9 @@ class OpenSearchLinkTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongAtOnceWhenItWouldStaySo() {
+  void shouldNotRetryPermanentFailures() {
     Queue<String> reasons =
-        new ArrayDeque<>(List.of("does not know the user name and the password", "(403)"));
+        new ArrayDeque<>(List.of("rejected the user name or password", "(403)"));
     for (int status : List.of(401, 403)) {
       PASSES.clear();
       STATUSES.add(status);

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A real OpenSearch on a port of this machine, which can be killed and started again over its
- * files. Maven fetches its 70 MB once.
+ * A real OpenSearch server on a local port, which can be killed and restarted with its data. Maven
+ * downloads its 70 MB once.
  */
 final class TestingOpenSearch implements AutoCloseable {
   private static final long START_SECONDS_MAX = 120;
 
-  /** Of the module, in which tests run. */
+  /** Relative to the module, which is the working directory of tests. */
   private static final Path SOURCES = Path.of("src/test/opensearch").toAbsolutePath();
 
   private final Path folder;
@@ -50,14 +50,14 @@ final class TestingOpenSearch implements AutoCloseable {
             .redirectOutput(log.toFile())
             .start()
             .waitFor();
-    assertThat(resolved).as("Maven says%n%s", Files.readString(log)).isZero();
+    assertThat(resolved).as("Maven output:%n%s", Files.readString(log)).isZero();
     TestingOpenSearch server =
         new TestingOpenSearch(folder, Files.readString(classPath), TestingPorts.findFree());
     server.start();
     return server;
   }
 
-  /** Starts it, or starts it again, and waits until it answers. */
+  /** Starts or restarts the server and waits until it responds. */
   void start() throws IOException, InterruptedException {
     Path log = folder.resolve("opensearch.log");
     process =
@@ -91,12 +91,15 @@ final class TestingOpenSearch implements AutoCloseable {
     }
   }
 
-  /** The answer; empty when there is none. */
+  /** Sends a request and returns the response body, or an empty string if there is no response. */
   String ask(String method, String path) throws InterruptedException {
     return ask(method, path, "");
   }
 
-  /** The response to a request with a JSON body; empty when there is none. */
+  /**
+   * Sends a request with a JSON body and returns the response body, or an empty string if there is
+   * no response.
+   */
   String ask(String method, String path, String body) throws InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client
@@ -112,12 +115,12 @@ final class TestingOpenSearch implements AutoCloseable {
     }
   }
 
-  /** How it is reached. */
+  /** Returns the configuration for connecting to this server. */
   SearchConfig config() {
     return SearchConfig.parse("http://127.0.0.1:" + port);
   }
 
-  /** As kill -9 does. */
+  /** Kills the server with SIGKILL. */
   void kill() {
     process.destroyForcibly().onExit().join();
   }
