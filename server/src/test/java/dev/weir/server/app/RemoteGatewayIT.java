@@ -54,13 +54,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A gateway in another process does what one in this process does. */
+/** Tests that a gateway in another process behaves like the in-process gateway. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RemoteGatewayIT {
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
   private static final String LONG = "SELECT count(*) FROM range(100000000000) a";
 
-  /** For a gateway that is there, however busy the machine is. */
+  /** Long enough for a reachable gateway to respond even on a busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor();
@@ -114,7 +114,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldAnswerWithTheSameBytes() throws IOException {
+  void shouldReturnIdenticalBytes() throws IOException {
     for (String sql :
         List.of(
             "SELECT * FROM people ORDER BY id",
@@ -144,7 +144,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldTakeEverythingThatARequestCanSay() throws IOException {
+  void shouldTransmitAllRequestFields() throws IOException {
     List<Object> values =
         Arrays.asList(
             "text",
@@ -189,7 +189,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldFailAsTheGatewayDoes() {
+  void shouldReportSameErrorsAsLocalGateway() {
     String sql = "SELECT *\nFROM peopel";
 
     WeirException here =
@@ -208,13 +208,13 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldDescribe() {
+  void shouldDescribeStatement() {
     QueryRequest request = TestingLocal.request("SELECT name FROM people WHERE id = ?");
     assertThat(far.describe(request)).isEqualTo(near.describe(request));
   }
 
   @Test
-  void shouldTellHowAQueryGoesOnAndCancelIt() throws Exception {
+  void shouldReportProgressAndCancel() throws Exception {
     QueryHandle query = far.submit(TestingLocal.request(LONG));
     List<QueryStatus> seen = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch runs = new CountDownLatch(1);
@@ -243,7 +243,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldKeepQueriesFromOthers() {
+  void shouldHideQueriesFromOtherUsers() {
     QueryHandle query = far.run(TestingLocal.request("SELECT 1"));
     Caller other = new Caller("default", "eve", "Eve", List.of(), false);
 
@@ -275,9 +275,9 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldRefuseFilesAtOnce() {
+  void shouldRejectUploadEarly() {
     RemoteUploads uploads = new RemoteUploads(pods, PATIENCE);
-    // One that never ends by itself: who is refused need not send all of it.
+    // An endless stream: a rejected client must not have to send the whole file.
     InputStream endless =
         new InputStream() {
           @Override
@@ -292,7 +292,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldKeepNothingOfAFileThatBreaksOff() {
+  void shouldDiscardAbortedUpload() {
     RemoteUploads uploads = new RemoteUploads(pods, PATIENCE);
     InputStream broken =
         new InputStream() {
@@ -301,7 +301,7 @@ class RemoteGatewayIT {
           @Override
           public int read() throws IOException {
             if (left-- <= 0) {
-              throw new IOException("the line is dead");
+              throw new IOException("the connection was lost");
             }
             return 'x';
           }
@@ -310,13 +310,13 @@ class RemoteGatewayIT {
 
     assertThatThrownBy(() -> uploads.load(upload("default.people"), broken))
         .isInstanceOf(IOException.class)
-        .hasMessage("the line is dead");
+        .hasMessage("the connection was lost");
 
     assertThat(far.history(TestingLocal.ADMIN, 1_000)).hasSize(before);
   }
 
   @Test
-  void shouldSurviveAReaderThatGoesAway() throws Exception {
+  void shouldSurviveReaderDisconnect() throws Exception {
     QueryHandle query =
         far.run(TestingLocal.request("SELECT i, repeat('y', 500) FROM range(100000) t(i)"));
     OutputStream narrow =
@@ -337,7 +337,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldTakeCallsOfPartsOnly() {
+  void shouldRequireInternalToken() {
     try (GatewayPods strangers = pods("another token of more than 32 characters")) {
       RemoteGateway stranger = new RemoteGateway(strangers, PATIENCE);
       assertThatThrownBy(() -> stranger.run(TestingLocal.request("SELECT 1")))
@@ -347,7 +347,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldTakeQueriesElsewhereAndAnswerForItsOwnWhileAGatewayLeaves(@TempDir Path temp)
+  void shouldRouteNewQueriesElsewhereAndServeExistingOnesWhileDraining(@TempDir Path temp)
       throws Exception {
     List<Integer> ready = new CopyOnWriteArrayList<>();
     try (TestingLocal other = new TestingLocal(temp.resolve("data"));
@@ -395,7 +395,7 @@ class RemoteGatewayIT {
       assertThat(gateways.find(loaded.id(), TestingLocal.ADMIN).orElseThrow().await().state())
           .isEqualTo(QueryState.SUCCEEDED);
       ready.remove((Object) leaving.port());
-      TimeUnit.MILLISECONDS.sleep(1_100); // the addresses are asked for once a second
+      TimeUnit.MILLISECONDS.sleep(1_100); // the addresses are refreshed once per second
 
       assertThat(rows(before)).isEqualTo("[[42]]");
       assertThat(rows(gateways.find(before.id(), TestingLocal.ADMIN).orElseThrow()))
@@ -408,14 +408,14 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldEndADrainThatLastsTooLong() {
+  void shouldTimeOutLongDrain() {
     try (QueryDoor busy = door(local)) {
       assertThat(busy.drain(() -> 1, Duration.ZERO, Duration.ofMillis(100))).isFalse();
     }
   }
 
   @Test
-  void shouldAskTheNextWhenAGatewayCannotBeConnectedTo() throws Exception {
+  void shouldFailOverWhenGatewayIsUnreachable() throws Exception {
     int gone;
     try (QueryDoor closed = door(local)) {
       gone = closed.port();
@@ -423,7 +423,7 @@ class RemoteGatewayIT {
     AtomicInteger asked = new AtomicInteger();
     try (GatewayPods late =
         new GatewayPods(
-            // The other one is found out about later.
+            // The reachable gateway is only discovered on the second lookup.
             () -> addresses(asked.incrementAndGet() < 2 ? List.of(gone) : List.of(door.port())),
             List::of,
             RemoteGatewayIT::channel,
@@ -435,7 +435,7 @@ class RemoteGatewayIT {
   }
 
   @Test
-  void shouldSayThatThereIsNoGateway() {
+  void shouldReportThatNoGatewayIsAvailable() {
     try (GatewayPods none =
         new GatewayPods(
             List::of,

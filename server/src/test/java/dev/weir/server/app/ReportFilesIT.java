@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The files of reports and of dashboard downloads are complete. */
+/** Tests that report attachments and dashboard downloads contain all rows. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)

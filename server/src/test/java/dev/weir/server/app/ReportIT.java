@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Reports from their YAML to a real mail server and a real web server on this machine. */
+/** Tests reports end to end, from YAML to delivery to a real local mail server and web server. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -64,7 +64,7 @@ class ReportIT {
   @Inject ServerSettings settings;
   @Inject MetaServiceBlockingStub meta;
 
-  /** At the address that the process was started with. */
+  /** Starts the mail server at the address that the process was configured with. */
   @BeforeAll
   static void startMailServer() {
     URI server =
@@ -106,7 +106,7 @@ class ReportIT {
     return admin;
   }
 
-  /** Somebody who sees the flights from Kennedy and no others. */
+  /** Adds a user who can see only the flights from JFK. */
   private void addReaderOfOneAirport(TestingApi admin, String user) throws InterruptedException {
     String role = user.replaceAll("\\W.*", "s");
     admin.succeed("CREATE USER \"" + user + "\"");
@@ -147,7 +147,7 @@ class ReportIT {
     return answer;
   }
 
-  /** Runs a report to the end of its job; its last run. */
+  /** Runs a report, waits for its job to finish and returns its last run. */
   private static JsonNode run(TestingApi api, String name) throws InterruptedException {
     await(
         api,
@@ -181,8 +181,8 @@ class ReportIT {
   }
 
   @Test
-  void shouldSendEverybodyTheirOwnRows() throws Exception {
-    // Given somebody who sees the rows of one airport, and is known by the address
+  void shouldSendEachRecipientTheirOwnRows() throws Exception {
+    // Given a user who can see the rows of one airport and is identified by email address
     TestingApi admin = prepare();
     addReaderOfOneAirport(admin, "bob@example.com");
     apply(
@@ -248,11 +248,11 @@ class ReportIT {
     assertThat(new String(attachment(mail), StandardCharsets.UTF_8).lines().skip(1))
         .containsExactly("-1,both,-1");
     assertThat(((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString())
-        .contains("only rows that author may read too");
+        .contains("only rows that author can also read");
   }
 
   @Test
-  void shouldSendNoRowsToAMemberOfARoleWhoIsNoUser() throws Exception {
+  void shouldSendNoRowsToRoleMemberWithoutUser() throws Exception {
     TestingApi admin = prepare();
     apply(
         admin,
@@ -324,13 +324,13 @@ class ReportIT {
     assertThat(admin.get("/api/v1/reports/delays/file").headers().firstValue("Content-Type"))
         .contains("application/pdf");
 
-    // and its list shows it, to those who see all rows
+    // And the dashboard list shows a thumbnail to users who can see all rows
     assertThat(awaitThumbnail(admin).headers().firstValue("Content-Type")).contains("image/png");
     addReaderOfOneAirport(admin, "carl");
     TestingApi carl = new TestingApi(base, TestingApi.newToken("carl", meta).getToken());
     assertThat(carl.get("/api/v1/dashboards/delays/thumbnail").statusCode()).isEqualTo(204);
 
-    // and says so once the dashboard is gone
+    // And the report fails once the dashboard is deleted
     TestingApi.send(admin.request("/api/v1/dashboards/delays").DELETE());
     JsonNode without = run(admin, "delays");
     assertThat(without.path("state").asText()).isEqualTo("FAILED");
@@ -338,7 +338,7 @@ class ReportIT {
   }
 
   @Test
-  void shouldShowTheTextsTablesAndChartsOfANotebook() throws Exception {
+  void shouldIncludeTextTablesAndChartsOfNotebook() throws Exception {
     // Given a notebook that also changes data
     TestingApi admin = prepare();
     apply(
@@ -383,7 +383,7 @@ class ReportIT {
   }
 
   @Test
-  void shouldTellAServiceWhenAFigureBecomesTooHigh() throws Exception {
+  void shouldCallWebhookWhenValueExceedsThreshold() throws Exception {
     // Given
     TestingApi admin = prepare();
     BlockingQueue<String> posted = new LinkedBlockingQueue<>();
@@ -426,7 +426,7 @@ class ReportIT {
       assertThat(posted.take())
           .contains("*Too late*", "120, above 60", "|Open>", "```id  origin  delay\\n");
 
-      // and not again while it stays too high
+      // And the alert does not repeat while the value stays above the threshold
       admin.succeed("INSERT INTO sent VALUES (4, 'ORD', 300)");
       JsonNode still =
           await(admin, "/api/v1/reports/too-late", one -> one.path("runs").size() == 3);
@@ -483,8 +483,8 @@ class ReportIT {
   }
 
   @Test
-  void shouldSayWhatIsWrongAndTellWhoIsToKnow() throws Exception {
-    // Given a secret that nobody has
+  void shouldReportFailureAndNotifyFailureRecipients() throws Exception {
+    // Given a secret that does not exist
     TestingApi admin = prepare();
     apply(
         admin,
@@ -502,11 +502,12 @@ class ReportIT {
 
     // Then
     assertThat(run.path("state").asText()).isEqualTo("FAILED");
-    assertThat(run.path("message").asText()).contains("1 of 2 did not get it", "\"nobodys\"");
+    assertThat(run.path("message").asText())
+        .contains("1 of 2 recipients did not receive the report", "\"nobodys\"");
     assertThat(mailsTo("still@example.com")).hasSize(1);
     assertThat(mailsTo("owner@example.com").getFirst().getSubject()).isEqualTo("Failed: Broken");
 
-    // and what makes no sense is refused by its field
+    // And an invalid report is rejected with the name of the field
     JsonNode refused =
         TestingApi.error(
             TestingApi.send(
@@ -523,6 +524,6 @@ class ReportIT {
                               "recipients": [{"mail": {"to": ["no address"]}},
                                              {"bucket": {"prefix": "tables/x"}}]}}"""))));
     assertThat(refused.path("message").asText() + refused.path("hint").asText())
-        .contains("no mail address", "reports/", "gone");
+        .contains("not a valid email address", "reports/", "gone");
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Results through REST: pages of JSON, and Arrow. */
+/** Tests reading results through REST, as JSON pages and as Arrow. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -108,7 +108,7 @@ class ResultsIT {
   }
 
   @Test
-  void shouldCutTheResultAtTheLimitOfTheRequest() {
+  void shouldTruncateResultAtRequestLimit() {
     HttpResponse<String> answer =
         admin.post(
             "/api/v1/queries", "{\"sql\": \"SELECT * FROM numbers(5000)\", \"rowsMax\": 10}");
@@ -120,7 +120,7 @@ class ResultsIT {
   }
 
   @Test
-  void shouldWriteArrowThatArrowsOwnReaderReads() throws Exception {
+  void shouldWriteReadableArrowStream() throws Exception {
     // Given
     String id =
         admin
@@ -164,7 +164,7 @@ class ResultsIT {
   }
 
   @Test
-  void shouldWriteArrowWithoutRowsToo() throws Exception {
+  void shouldWriteEmptyArrowStream() throws Exception {
     String id = admin.succeed("SELECT 1 AS a WHERE false").path("id").asText();
 
     HttpResponse<byte[]> answer =
@@ -181,8 +181,8 @@ class ResultsIT {
   }
 
   @Test
-  void shouldFreeWhatAReaderHeldThatGoesAwayInTheMiddle() throws Exception {
-    // Given a result of hundreds of megabytes, so that no buffer on the way can take it all
+  void shouldReleaseResourcesWhenReaderDisconnects() throws Exception {
+    // Given a result of hundreds of megabytes, too large for any intermediate buffer
     String id =
         admin
             .succeed("SELECT number, repeat('x', 100) || number AS s FROM numbers(2000000)")
@@ -205,7 +205,7 @@ class ResultsIT {
       }
     }
 
-    // Then nothing stays allocated, no query runs, and the result can still be read to its end
+    // Then no memory stays allocated, no query is running, and the result can still be read in full
     awaitAllocated(before);
     assertThat(metric("weir_queries_running")).isZero();
     HttpResponse<InputStream> whole =
@@ -220,7 +220,7 @@ class ResultsIT {
   }
 
   private void awaitAllocated(long bytes) throws InterruptedException {
-    // The server learns that its client is gone only when it writes.
+    // The server only detects the disconnect when it writes.
     for (int i = 0; node.engine().allocator().getAllocatedMemory() > bytes && i < 300; i++) {
       Thread.sleep(100);
     }
@@ -235,6 +235,6 @@ class ResultsIT {
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
         .findFirst()
-        .orElseThrow(() -> new IOException("there is no metric " + name));
+        .orElseThrow(() -> new IOException("metric not found: " + name));
   }
 }

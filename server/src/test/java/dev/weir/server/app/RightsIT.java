@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What users who are not administrators may do with what they know of. */
+/** Tests the privileges of users who are not administrators. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(300)
@@ -52,7 +52,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldSayWhichRightIsMissingAndWhoCanGrantIt() {
+  void shouldReportMissingPrivilegeAndHowToGetIt() {
     // Given
     createOrders("needs");
     TestingApi user = admin.asNewUser("needy", meta);
@@ -78,7 +78,7 @@ class RightsIT {
     assertDenied(user, "CREATE VIEW needs.v AS SELECT 1 AS a", "CREATE", "needs");
     assertDenied(user, "CREATE SCHEMA other", "CREATE", "other");
 
-    // And what is granted works
+    // And the granted operations succeed
     assertThat(user.rows("SELECT count(*) FROM needs.orders")).isEqualTo(TestingApi.json("[[4]]"));
     user.succeed("INSERT INTO needs.inbox VALUES (1)");
     assertThat(admin.rows("SELECT count(*) FROM needs.inbox")).isEqualTo(TestingApi.json("[[1]]"));
@@ -94,7 +94,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldKeepTheStatementsAboutRightsForAdministrators() {
+  void shouldRestrictAccessStatementsToAdministrators() {
     TestingApi user = admin.asNewUser("climber", meta);
 
     for (String sql :
@@ -118,7 +118,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldListOnlyWhatIsAboutOneself() {
+  void shouldListOnlyOwnEntries() {
     // Given
     createOrders("lists");
     TestingApi user = admin.asNewUser("reader", meta);
@@ -136,7 +136,7 @@ class RightsIT {
     // When
     admin.succeed("GRANT ROLE hidden TO USER reader");
 
-    // Then at once
+    // Then the change is visible immediately
     assertThat(texts(user.rows("SHOW SCHEMAS"), 0)).containsExactly("lists");
     assertThat(texts(user.rows("SHOW TABLES IN lists"), 1)).containsExactly("orders");
     assertThat(texts(user.rows("SHOW GRANTS"), 1)).containsExactly("lists.orders");
@@ -152,7 +152,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldRenameOnlyWithTheRightsToAlterAndToCreate() {
+  void shouldRequireAlterAndCreateToRename() {
     // Given
     createOrders("moves");
     TestingApi user = admin.asNewUser("mover", meta);
@@ -163,14 +163,14 @@ class RightsIT {
     admin.succeed("GRANT CREATE, SELECT ON NAMESPACE moves TO ROLE mover");
     user.succeed("ALTER TABLE moves.orders RENAME TO moved");
     assertThat(user.rows("SELECT count(*) FROM moves.moved")).isEqualTo(TestingApi.json("[[4]]"));
-    // The grant follows the table, and does not apply to the next table of the old name.
+    // The grant follows the renamed table, and does not apply to a new table with the old name.
     user.succeed("ALTER TABLE moves.moved ADD COLUMN note VARCHAR");
     admin.succeed("CREATE TABLE moves.orders (id INT PRIMARY KEY)");
     assertDenied(user, "ALTER TABLE moves.orders ADD COLUMN note VARCHAR", "ALTER", "moves.orders");
   }
 
   @Test
-  void shouldReadAViewWithTheRightsOfWhoAsks() {
+  void shouldReadViewWithCallersPrivileges() {
     // Given
     createOrders("viewed");
     admin.succeed("CREATE VIEW viewed.eu AS SELECT id, amount FROM viewed.orders");
@@ -181,16 +181,16 @@ class RightsIT {
     JsonNode error = user.fail("SELECT * FROM viewed.eu");
     assertThat(error.path("code").asText()).isEqualTo("TABLE_NOT_FOUND");
     assertThat(error.path("message").asText()).contains("a view").contains("viewed.orders");
-    assertThat(error.path("hint").asText()).contains("your rights");
+    assertThat(error.path("hint").asText()).contains("your privileges");
 
-    // When the table may be read in part
+    // When the user may read part of the table
     putRole(
         "viewer-part",
         "viewer",
         "{\"object\": \"viewed.orders\", \"privileges\": [\"SELECT\"],"
             + " \"rowFilter\": \"region = 'EU'\", \"columnMasks\": {\"amount\": \"amount * 0\"}}");
 
-    // Then the view shows that part
+    // Then the view shows only that part
     assertThat(user.rows("SELECT * FROM viewed.eu ORDER BY id"))
         .isEqualTo(TestingApi.json("[[1,0],[3,0]]"));
     assertThat(admin.rows("SELECT sum(amount) FROM viewed.eu").get(0).get(0).asText())
@@ -200,7 +200,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldShowAndChangeOnlyTheRowsAndValuesOfAPolicy() {
+  void shouldApplyPolicyToReadsAndWrites() {
     // Given
     createOrders("partly");
     TestingApi user = admin.asNewUser("partial", meta);
@@ -211,7 +211,7 @@ class RightsIT {
             + " \"privileges\": [\"SELECT\", \"UPDATE\", \"DELETE\", \"INSERT\"],"
             + " \"rowFilter\": \"region = 'EU'\", \"columnMasks\": {\"amount\": \"NULL\"}}");
 
-    // Then what it reads is filtered and masked, wherever it stands in a statement
+    // Then the table is filtered and masked wherever a statement references it
     assertThat(user.rows("SELECT * FROM partly.orders ORDER BY id"))
         .isEqualTo(TestingApi.json("[[1,\"EU\",null],[3,\"EU\",null]]"));
     assertThat(user.rows("SELECT count(*), count(amount) FROM partly.orders"))
@@ -220,7 +220,7 @@ class RightsIT {
         .isEmpty();
     assertThat(user.rows("SELECT id FROM partly.orders WHERE id = 2")).isEmpty();
 
-    // And nothing tells the bounds of what it hides
+    // And file bounds do not reveal hidden values
     JsonNode files = user.rows("SHOW FILES FROM partly.orders");
     assertThat(files.get(0).get(4).isNull()).isTrue();
     assertThat(files.get(0).get(5).isNull()).isTrue();
@@ -233,12 +233,12 @@ class RightsIT {
     assertThat(entry.path("min")).isEmpty();
     assertThat(entry.path("max")).isEmpty();
 
-    // And whoever reads files whole is sent to SQL
+    // And clients that read data files directly are referred to SQL
     HttpResponse<String> loaded = user.get("/iceberg/v1/namespaces/partly/tables/orders");
     assertThat(loaded.statusCode()).isEqualTo(403);
     assertThat(loaded.body()).contains("SQL").doesNotContain("metadata-location");
 
-    // And it changes nothing whose values it does not see
+    // And the user cannot modify a table with masked columns
     for (String sql :
         List.of(
             "DELETE FROM partly.orders WHERE id = 1",
@@ -249,7 +249,7 @@ class RightsIT {
       assertThat(error.path("message").asText()).contains("masked");
     }
 
-    // When there is only the filter
+    // When the policy has only a row filter
     putRole(
         "partial-rows",
         "partial",
@@ -257,7 +257,7 @@ class RightsIT {
             + " \"privileges\": [\"SELECT\", \"UPDATE\", \"DELETE\", \"INSERT\"],"
             + " \"rowFilter\": \"region = 'EU'\"}");
 
-    // Then it changes no row that it does not see
+    // Then the user cannot modify hidden rows
     user.succeed("DELETE FROM partly.orders WHERE id IN (1, 2)");
     user.succeed("UPDATE partly.orders SET amount = amount + 1");
     assertThat(user.fail("TRUNCATE TABLE partly.orders").path("code").asText())
@@ -267,7 +267,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldTakeRightsFromAWarehouseRoleAndGiveThemBack() throws Exception {
+  void shouldGrantAndRevokePrivilegesThroughWarehouseRole() throws Exception {
     // Given
     createOrders("roles");
     TestingApi user = admin.asNewUser("member", meta);
@@ -325,7 +325,7 @@ class RightsIT {
   }
 
   @Test
-  void shouldKeepEveryGrantOfRacingAdministrators() throws Exception {
+  void shouldKeepAllGrantsOfConcurrentAdministrators() throws Exception {
     // Given
     int writers = 6;
     int tables = 5;

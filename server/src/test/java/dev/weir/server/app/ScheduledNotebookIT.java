@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A notebook that runs by itself, from its YAML to its results. */
+/** Tests a scheduled notebook end to end, from YAML to results. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -60,7 +60,7 @@ class ScheduledNotebookIT {
   }
 
   @Test
-  void shouldRunWhenItsTableChangesAndKeepTheResults() throws InterruptedException {
+  void shouldRunWhenTableChangesAndStoreResults() throws InterruptedException {
     // Given
     TestingApi admin = new TestingApi(base, node.adminToken());
     admin.succeed("CREATE TABLE watched (id BIGINT, PRIMARY KEY (id))");
@@ -68,7 +68,7 @@ class ScheduledNotebookIT {
     assertThat(apply(admin, NOTEBOOK).statusCode()).isEqualTo(200);
     await(admin, "/api/v1/resources/notebook/watcher", nb -> !nb.at("/status/url").isMissingNode());
 
-    // When rows come, until the scheduler has seen the table before and after
+    // When rows are inserted until the scheduler has observed a change of the table
     JsonNode notebook = null;
     for (int id = 1; notebook == null; id++) {
       admin.succeed("INSERT INTO watched VALUES (" + id + ")");
@@ -77,7 +77,7 @@ class ScheduledNotebookIT {
       notebook = now.has("lastRunTime") ? now : null;
     }
 
-    // Then its resource says when it ran and runs, and what went wrong
+    // Then the resource's status shows the last and next run, and any failure
     assertThat(notebook.path("nextRunTime").asText()).endsWith("-01-01T07:00:00Z");
     assertThat(notebook.path("lastRunState").asText()).isEqualTo("Failed");
     assertThat(notebook.path("lastError").asText()).contains("Cell \"broken\"", "nothing");
@@ -89,7 +89,7 @@ class ScheduledNotebookIT {
         .map(condition -> condition.path("status").asText())
         .containsExactly("True");
 
-    // and its results are kept with what they were read from, for those who may read it
+    // And the results are stored with their source tables, for authorized users
     JsonNode run = TestingApi.json(admin.get("/api/v1/notebooks/watcher/run"));
     JsonNode cell = run.at("/cells/0");
     assertThat(cell.path("rows").toString()).isEqualTo("[[1]]");
@@ -99,7 +99,7 @@ class ScheduledNotebookIT {
     TestingApi other = admin.asNewUser("uninvited", meta);
     assertThat(TestingApi.json(other.get("/api/v1/notebooks/watcher/run")).path("cells")).isEmpty();
 
-    // and the job that did it is there for its owner
+    // And the run's job is visible to its owner
     String job = run.path("job").asText();
     JsonNode failed =
         await(admin, "/api/v1/jobs/" + job, j -> j.path("state").asText().equals("FAILED"));
@@ -113,7 +113,7 @@ class ScheduledNotebookIT {
   }
 
   @Test
-  void shouldRefuseNonsenseByItsField() {
+  void shouldRejectInvalidFields() {
     TestingApi admin = new TestingApi(base, node.adminToken());
 
     JsonNode hour = TestingApi.error(apply(admin, NOTEBOOK.replace("0 7 1 1 *", "0 25 * * *")));
@@ -122,7 +122,7 @@ class ScheduledNotebookIT {
     JsonNode text =
         TestingApi.error(
             apply(admin, NOTEBOOK.replace("{ cron: \"0 7 1 1 *\" }", "\"*/1 * * * *\"")));
-    assertThat(text.toString()).contains("spec.schedule", "write {cron: ");
+    assertThat(text.toString()).contains("spec.schedule", "use {cron: ");
   }
 
   private static JsonNode await(TestingApi api, String path, Predicate<JsonNode> condition)

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Statements are stopped wherever they are: by a cancel, by their deadline, or because their client
- * does not read on. They end, though they would run for minutes, have no effect, and nothing that
- * they held stays held.
+ * Tests stopping statements in every phase: by cancellation, by deadline, or because the client
+ * stops reading. Statements that would run for minutes must end, have no effect and release all
+ * resources.
  */
 @Timeout(60)
 class StopIT {
@@ -39,7 +39,7 @@ class StopIT {
   @TempDir static Path folder;
   private static TestingLocal node;
 
-  /** What the next write waits for when it is about to be committed. */
+  /** A hook that the next write runs just before it commits. */
   private static volatile Runnable beforeCommit = () -> {};
 
   @BeforeAll
@@ -65,7 +65,7 @@ class StopIT {
   }
 
   @AfterEach
-  void shouldHaveLetGoOfEverything() throws IOException {
+  void shouldHaveReleasedAllResources() throws IOException {
     assertThat(node.run("SELECT count(*), count(DISTINCT s) FROM t"))
         .isEqualTo("[[200000,200000]]");
     assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
@@ -102,7 +102,7 @@ class StopIT {
   }
 
   @Test
-  void shouldStopAStreamWhoseSinkGoesOnReading() throws Exception {
+  void shouldStopStreamWhoseSinkKeepsReading() throws Exception {
     Exchanger<QueryHandle> started = new Exchanger<>();
     Thread reader =
         Thread.ofPlatform()
@@ -114,7 +114,7 @@ class StopIT {
                         new Discarding(),
                         handle -> exchange(started, handle));
                   } catch (dev.weir.contracts.error.WeirException cancelled) {
-                    // The handle tells.
+                    // The outcome is checked through the query handle.
                     return;
                   }
                 });
@@ -129,7 +129,7 @@ class StopIT {
   }
 
   @Test
-  void shouldStopWhatWaitsForItsTurn() throws Exception {
+  void shouldStopQueuedQuery() throws Exception {
     List<QueryHandle> running = new ArrayList<>();
     while (metric("weir_queries_queued") == 0) {
       running.add(submit(TestingLocal.request(StoppableStatement.JOIN.sql())));
@@ -148,7 +148,7 @@ class StopIT {
   }
 
   @Test
-  void shouldSayWhatHappenedWhenTheCancelComesWithTheCommit() throws Exception {
+  void shouldReportActualOutcomeWhenCancelRacesWithCommit() throws Exception {
     // Given a write that is about to commit
     CountDownLatch reached = new CountDownLatch(1);
     CountDownLatch cancelled = new CountDownLatch(1);
@@ -220,7 +220,7 @@ class StopIT {
     return node.metrics().getSampleValue(name).intValue();
   }
 
-  /** Files of results, spills and staging that this process still has open. */
+  /** Returns the result, spill and staging files that this process still has open. */
   private static List<String> openDataFiles() throws IOException {
     Path scratch = folder.resolve("data").resolve("scratch");
     try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
@@ -239,7 +239,7 @@ class StopIT {
     }
   }
 
-  /** Reads as fast as it can and keeps nothing. */
+  /** A sink that discards all batches. */
   private static final class Discarding implements BatchSink {
     @Override
     public void start(Schema schema) {}

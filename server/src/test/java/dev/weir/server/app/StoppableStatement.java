@@ -1,8 +1,8 @@
 package dev.weir.server.app;
 
 /**
- * Statements that would run for minutes, each in another part of the engine, over the table {@code
- * t} of {@link #TABLE}.
+ * Statements on the table {@code t} (see {@link #TABLE}) that would run for minutes, each in a
+ * different part of the engine.
  */
 enum StoppableStatement {
   SCAN("SELECT max(" + hashed("s || n.range", 60) + ") FROM t, range(100) AS n"),

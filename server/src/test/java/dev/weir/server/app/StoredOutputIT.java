@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Takes every kind of stored output and deferred work through every way of losing access. */
+/** Tests every kind of stored output and deferred work against every way of losing access. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -51,7 +51,9 @@ class StoredOutputIT {
         "DROP TABLE #",
         "CREATE TABLE # PRIMARY KEY (id) AS SELECT 1 AS id, 'new' AS person, 1 AS pay",
         "GRANT SELECT ON # TO ROLE #"),
-    /** The new user may read the table, but owns nothing of its predecessor. */
+    /**
+     * The new user may read the table, but inherits nothing from the dropped user of the same name.
+     */
     IDENTITY("DROP USER #", "CREATE USER #", "GRANT ROLE # TO USER #");
 
     private final List<String> statements;
@@ -62,8 +64,10 @@ class StoredOutputIT {
   }
 
   /**
-   * @param shared whether every user who may read the table may see it
-   * @param reveals whether a user gets the secret from it
+   * A kind of stored output.
+   *
+   * @param shared whether every user who may read the table may see the output
+   * @param reveals tests whether a user can obtain the secret from the output
    */
   private record Output(String kind, boolean shared, Predicate<TestingApi> reveals) {
     static Output at(String kind, boolean shared, String path) {

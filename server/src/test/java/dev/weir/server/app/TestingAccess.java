@@ -15,7 +15,10 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** A table with a secret value, and a user who may read it through a role; all of one name. */
+/**
+ * A table with a secret value, a role that may read it and a user with that role, all with the same
+ * name.
+ */
 final class TestingAccess {
   static final String SECRET = "Zebulon";
 
@@ -35,7 +38,7 @@ final class TestingAccess {
     sql("GRANT SELECT ON # TO ROLE #");
   }
 
-  /** Runs statements as the administrator; {@code #} stands for the name. */
+  /** Runs statements as the administrator, with {@code #} replaced by the fixture's name. */
   void sql(String... statements) {
     Arrays.stream(statements).forEach(sql -> admin.succeed(named(sql)));
   }
@@ -51,7 +54,7 @@ final class TestingAccess {
             + "' AS person, 4711 AS pay");
   }
 
-  /** The API with a new token of the current user of the name. */
+  /** Returns a client with a new token for the user that currently has the fixture's name. */
   TestingApi signIn() {
     return new TestingApi(admin.base(), TestingApi.newToken(name, meta).getToken());
   }
@@ -71,7 +74,7 @@ final class TestingAccess {
             .formatted(kind, slug, spec));
   }
 
-  /** Stores a Dashboard, Notebook or Report; returns its path. */
+  /** Stores a Dashboard, Notebook or Report and returns its path. */
   String put(TestingApi api, String kind, String slug, String spec) {
     String path = named("/api/v1/" + kind.toLowerCase(Locale.ROOT) + "s/" + slug);
     ok(tryPut(api, path, resource(kind, slug, spec)));
@@ -82,7 +85,7 @@ final class TestingAccess {
     return "\"cells\": [{\"name\": \"c\", \"type\": \"Query\", \"sql\": \"" + sql + "\"}]";
   }
 
-  /** A suspended CSV report. */
+  /** Returns the spec of a suspended CSV report. */
   static String report(String content, String recipient) {
     return """
         "suspend": true, "schedule": {"cron": "0 7 1 1 *"}, "format": "Csv",
@@ -90,13 +93,13 @@ final class TestingAccess {
         .formatted(content, recipient);
   }
 
-  /** Runs a notebook as its schedule does; returns the finished job. */
+  /** Runs a notebook as its schedule would and returns the finished job. */
   JsonNode runNotebook(String slug) {
     String arguments = named("{\"slug\": \"" + slug + "\"}");
     return awaitJob(jobs.submit(NewJob.of("default", "admin", "notebook", slug, arguments)).id());
   }
 
-  /** Sends a report; returns the finished job. */
+  /** Sends a report and returns the finished job. */
   JsonNode runReport(String path) {
     return awaitJob(ok(admin.post(path + "/run", "{}")).path("id").asText());
   }
@@ -115,7 +118,7 @@ final class TestingAccess {
     }
   }
 
-  /** The API of a guest of the user's role on a dashboard. */
+  /** Returns a client for a dashboard guest that has the user's role. */
   TestingApi guest(TestingApi creator, String dashboard) {
     String url =
         ok(creator.post(
@@ -126,7 +129,7 @@ final class TestingAccess {
     return new TestingApi(admin.base(), url.substring(url.lastIndexOf('/') + 1));
   }
 
-  /** The body of a successful response, which must not expose an id of a user or role. */
+  /** Returns the body of a successful response, asserting that it exposes no user or role ID. */
   static JsonNode ok(HttpResponse<String> response) {
     assertThat(response.statusCode()).as(response.body()).isLessThan(300);
     assertThat(response.body()).doesNotContainIgnoringCase("\\u001f");

@@ -35,7 +35,10 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBDriver;
 
-/** The laptop's node, with meta, engine and history on a data folder, but without HTTP. */
+/**
+ * A standalone node with the meta service, engine and history on a data directory, but without
+ * HTTP.
+ */
 final class TestingLocal implements AutoCloseable {
   static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
 
@@ -44,7 +47,7 @@ final class TestingLocal implements AutoCloseable {
   private static final long POLL_NANOS = 20_000_000;
 
   static {
-    // After a test of the whole process DriverManager knows the driver of that test's loader only.
+    // After a @QuarkusTest, DriverManager knows only the driver of that test's class loader.
     DuckDBDriver unused = new DuckDBDriver();
   }
 
@@ -57,7 +60,9 @@ final class TestingLocal implements AutoCloseable {
   }
 
   /**
-   * @param store puts something between the node and its object store
+   * Starts the node.
+   *
+   * @param store wraps the node's object store
    */
   TestingLocal(Path root, UnaryOperator<ObjectStore> store) throws IOException {
     folder = DataFolder.at(root);
@@ -82,7 +87,7 @@ final class TestingLocal implements AutoCloseable {
     return QueryRequest.of(ADMIN, sql, Origin.of(Origin.Kind.CONSOLE));
   }
 
-  /** Runs a statement to its end; its rows as JSON. */
+  /** Runs a statement to completion and returns its rows as JSON. */
   String run(String sql) {
     return json(node.engine().gateway().run(request(sql)));
   }
@@ -97,7 +102,7 @@ final class TestingLocal implements AutoCloseable {
     return rows.toString(StandardCharsets.UTF_8);
   }
 
-  /** Sends a file; what COPY calls it. */
+  /** Uploads a file and returns its reference for COPY. */
   String upload(Path file) throws IOException {
     try (InputStream content = Files.newInputStream(file)) {
       Upload upload =
@@ -108,8 +113,8 @@ final class TestingLocal implements AutoCloseable {
   }
 
   /**
-   * Data files that no snapshot of any table names. The files of a dropped table go a moment after
-   * the statement: what is returned was still there after ten seconds.
+   * Returns the data files that no snapshot of any table references. The files of a dropped table
+   * are deleted asynchronously, so only files that still exist after ten seconds are returned.
    */
   List<Path> orphans() throws IOException {
     long end = System.nanoTime() + ORPHAN_NANOS;
@@ -137,14 +142,14 @@ final class TestingLocal implements AutoCloseable {
         .toList();
   }
 
-  /** Files in the making, of this or an earlier process. */
+  /** Returns the staging files of this or an earlier process. */
   List<Path> staged() throws IOException {
     return filesBelow(folder.scratch().resolve("staging")).stream()
         .filter(file -> !file.endsWith("owner.lock"))
         .toList();
   }
 
-  /** What queries and writes have spilled. */
+  /** Returns the spill files of queries and writes. */
   List<Path> spilled() throws IOException {
     return filesBelow(folder.scratch().resolve("spill"));
   }
@@ -160,7 +165,7 @@ final class TestingLocal implements AutoCloseable {
             return FileVisitResult.CONTINUE;
           }
 
-          /** Of a node that runs, files come and go meanwhile. */
+          /** Tolerates files that the running node deletes during the walk. */
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
             if (e instanceof NoSuchFileException) {

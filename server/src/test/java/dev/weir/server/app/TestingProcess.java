@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The all-in-one process in the JVM of the tests, on a data folder and ports of its own, with
- * limits for live sockets that a test can reach: one process for all tests, because the SQL
- * engine's driver is found by the class loader that asked first, and a process with other settings
- * has another one.
+ * Runs the all-in-one server in the test JVM, with its own data directory and ports and with
+ * WebSocket limits low enough for tests to reach. All tests share one instance: the DuckDB driver
+ * binds to the first class loader that loads it, and a server with other settings would use another
+ * class loader.
  */
 public final class TestingProcess implements QuarkusTestResourceLifecycleManager {
   static final int SOCKETS_MAX = 6;
@@ -24,11 +24,12 @@ public final class TestingProcess implements QuarkusTestResourceLifecycleManager
 
   @Override
   public Map<String, String> start() {
-    // Switches of the build come along, and the process knows no such settings.
+    // The build passes on its own properties, which the server would reject as unknown settings.
     System.clearProperty("weir.ui.skip");
     try {
       data = Files.createTempDirectory("weir-process");
-      // Both names of the port: the process asks itself at the port that it was configured with.
+      // Set both port properties, because the server calls itself on the port that it was
+      // configured with.
       String port = String.valueOf(TestingPorts.findFree());
       return Map.ofEntries(
           Map.entry("weir.data", data.toString()),

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A live socket as a client has it, with what came on it. */
+/** A client of the live WebSocket that records the messages it receives. */
 final class TestingSocket implements WebSocket.Listener, AutoCloseable {
   private static final int PATIENCE_SECONDS = 60;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -24,7 +24,10 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
 
   private TestingSocket() {}
 
-  /** Opens a socket with headers, names and values by turns. Throws the client's own failure. */
+  /**
+   * Opens a socket. {@code headers} alternates names and values. Rethrows the WebSocket client's
+   * exception on failure.
+   */
   static TestingSocket open(URI base, String... headers) {
     TestingSocket opened = new TestingSocket();
     WebSocket.Builder builder = CLIENT.newWebSocketBuilder();
@@ -58,12 +61,12 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
     return this;
   }
 
-  /** The next message, waited for. */
+  /** Waits for and returns the next message. */
   JsonNode next() {
     try {
       String message = messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
       if (message == null) {
-        throw new AssertionError("nothing came; closed with " + closed.getNow(null));
+        throw new AssertionError("no message arrived; close code: " + closed.getNow(null));
       }
       return TestingApi.json(message);
     } catch (InterruptedException e) {
@@ -71,12 +74,12 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
     }
   }
 
-  /** Whether something came that was not looked at. */
+  /** Returns whether an unread message has arrived. */
   boolean hasNext() {
     return !messages.isEmpty();
   }
 
-  /** The code with which the other end closes, waited for. */
+  /** Waits for the server to close the socket and returns the close code. */
   int closeCode() {
     return closed.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
   }
@@ -108,9 +111,9 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
   }
 
   /**
-   * Says good-bye, and waits until the other end has said it, too. When the other end was first,
-   * the client's library answers for us, maybe in this very moment: then ours cannot be sent and
-   * need not.
+   * Sends a close frame and waits for the server's. If the server closed first, the client library
+   * replies automatically, possibly concurrently; this close frame then cannot be sent and is not
+   * needed.
    */
   @Override
   public void close() {

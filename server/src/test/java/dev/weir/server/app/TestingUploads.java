@@ -3,13 +3,13 @@ package dev.weir.server.app;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** The files of uploads, which go a moment after whoever sent them has been answered. */
+/** Waits for the cleanup of upload files, which are deleted shortly after the response is sent. */
 final class TestingUploads {
   private static final long PAUSE_MILLIS = 20;
 
   private TestingUploads() {}
 
-  /** Returns when none is left; fails when the test's own timeout interrupts it. */
+  /** Waits until no upload file remains. Fails if the test's timeout interrupts the wait. */
   static void awaitNone(LocalNode node) {
     Path folder = node.folder().scratch().resolve("uploads");
     try {
@@ -17,7 +17,7 @@ final class TestingUploads {
         Thread.sleep(PAUSE_MILLIS);
       }
     } catch (InterruptedException e) {
-      throw new AssertionError("files of uploads are left in " + folder, e);
+      throw new AssertionError("upload files remain in " + folder, e);
     }
   }
 }

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who may make, see and revoke whose tokens, and what the tokens are good for. */
+/**
+ * Tests which users may create, list and revoke which tokens, and where the tokens are accepted.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -39,7 +41,7 @@ class TokensIT {
   }
 
   @Test
-  void shouldMakeATokenForAUserThatOpensEveryDoor() {
+  void shouldCreateUserTokenAcceptedByEveryApi() {
     // Given
     admin.succeed("CREATE USER frank");
 
@@ -65,17 +67,17 @@ class TokensIT {
   }
 
   @Test
-  void shouldLetAUserMakeSeeAndRevokeOnlyTokensOfItsOwn() {
+  void shouldLetUserManageOnlyOwnTokens() {
     // Given two users, each with a token
     TestingApi gina = admin.asNewUser("gina", meta);
     TestingApi hugo = admin.asNewUser("hugo", meta);
     String hugosId = tokens(hugo).getFirst().path("id").asText();
 
-    // When one makes another
+    // When one user creates a second token
     JsonNode made = TestingApi.json(gina.post(TOKENS, "{}"));
     TestingApi second = new TestingApi(base, made.path("token").asText());
 
-    // Then it lasts 30 days and is listed without its secret
+    // Then the token is valid for 30 days and is listed without its secret
     assertThat(made.path("expiresEpochMillis").asLong() - made.path("createdEpochMillis").asLong())
         .isEqualTo(30L * 24 * 3_600 * 1_000);
     assertThat(tokens(second))
@@ -91,10 +93,13 @@ class TokensIT {
           .doesNotContain(made.path("token").asText(), gina.token(), "weir_");
     }
 
-    // And nobody else's can be made, seen or revoked, nor users guessed
+    // And other users' tokens cannot be created, listed or revoked, and user names cannot be probed
     for (String other : new String[] {"hugo", "admin", "nobody"}) {
       assertError(
-          gina.post(TOKENS, "{\"user\": \"" + other + "\"}"), 403, "PERMISSION_DENIED", "others");
+          gina.post(TOKENS, "{\"user\": \"" + other + "\"}"),
+          403,
+          "PERMISSION_DENIED",
+          "other users");
     }
     assertError(gina.delete(TOKENS + "/" + hugosId), 404, "RESOURCE_NOT_FOUND", hugosId);
     assertThat(hugo.get("/api/v1/session").statusCode()).isEqualTo(200);
@@ -102,11 +107,11 @@ class TokensIT {
     // When
     assertThat(gina.delete(TOKENS + "/" + made.path("id").asText()).statusCode()).isEqualTo(204);
 
-    // Then at once, and only that one
+    // Then only that token is revoked, immediately
     assertError(second.get(TOKENS), 401, "UNAUTHENTICATED", "revoked");
     assertThat(tokens(gina)).hasSize(1);
 
-    // When an administrator revokes a user's
+    // When an administrator revokes a user's token
     assertThat(admin.delete(TOKENS + "/" + hugosId).statusCode()).isEqualTo(204);
 
     // Then
@@ -128,18 +133,18 @@ class TokensIT {
         "{\"user\": \"nobody\"} | 404 | RESOURCE_NOT_FOUND | nobody",
         "{\"user\": \"\"} | 404 | RESOURCE_NOT_FOUND | user",
       })
-  void shouldSayWhatIsWrong(String body, int status, String code, String said) {
+  void shouldReportInvalidRequest(String body, int status, String code, String said) {
     assertError(admin.post(TOKENS, body), status, code, said);
   }
 
   @Test
-  void shouldRefuseALabelThatIsTooLong() {
+  void shouldRejectOverlongLabel() {
     assertError(
         admin.post(TOKENS, "{\"label\": \"" + "x".repeat(256) + "\"}"), 400, "BAD_REQUEST", "255");
   }
 
   @Test
-  void shouldNotMakeATokenForAnotherSiteThatABrowserVisits() {
+  void shouldRejectCrossSiteTokenCreation() {
     // Given a browser that is signed in
     HttpResponse<String> signedIn =
         new TestingApi(base, null)

@@ -20,7 +20,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tables that many small writes have left in many small files. */
+/** Tests the maintenance of tables that many small writes have fragmented into small files. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -33,7 +33,7 @@ class UpkeepIT {
   @Inject Coordination coordination;
 
   @Test
-  void shouldMakeFewFilesOfManyWithoutChangingARow() throws InterruptedException {
+  void shouldCompactSmallFilesWithoutChangingRows() throws InterruptedException {
     // Given
     TestingApi admin = new TestingApi(base, node.adminToken());
     admin.succeed("CREATE TABLE drips (id BIGINT, PRIMARY KEY (id))");
@@ -43,8 +43,8 @@ class UpkeepIT {
     assertThat(admin.rows("SHOW FILES FROM drips")).hasSize(20);
     String sum = admin.rows("SELECT count(*), sum(id) FROM drips").toString();
 
-    // When the scheduler looks at the tables again and again, as it does by itself. Tables of other
-    // tests may need it more, and the node's own scheduler may have had its turn in this hour.
+    // When the scheduler checks the tables repeatedly. One round may not suffice: tables of other
+    // tests may have priority, and the node's own scheduler may already have run this hour.
     JobQueue queue = coordination.jobs();
     UpkeepPlanner planner = new UpkeepPlanner(meta, () -> node.catalog().open(), queue);
     Instant later = Instant.now().plus(Duration.ofHours(2));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Files that are sent into tables: all of one or nothing. */
+/** Tests that files are uploaded into tables atomically. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -39,7 +39,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldLoadAFileAsAQueryOfItsOwn() {
+  void shouldLoadFileAsSeparateQuery() {
     // Given
     admin.succeed("CREATE TABLE fruit (id BIGINT, name VARCHAR, PRIMARY KEY (id))");
 
@@ -56,7 +56,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldLoadNothingOfAFileThatIsWrong() {
+  void shouldLoadNothingFromInvalidFile() {
     // Given
     admin.succeed("CREATE TABLE ragged (id BIGINT, name VARCHAR, PRIMARY KEY (id))");
 
@@ -76,7 +76,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldPassOptionsOnAndRefuseThoseThatThereAreNot() {
+  void shouldPassOptionsAndRejectUnknownOnes() {
     // Given
     admin.succeed("CREATE TABLE options (id BIGINT, name VARCHAR, PRIMARY KEY (id))");
 
@@ -96,7 +96,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldSayHowAFileWouldBeLoaded() {
+  void shouldPreviewFile() {
     // Given
     admin.succeed("CREATE TABLE pears (id BIGINT, price DECIMAL(9, 2), PRIMARY KEY (id))");
 
@@ -126,7 +126,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldAskForTheRightToInsert() {
+  void shouldRequireInsertPrivilege() {
     // Given
     admin.succeed("CREATE TABLE guarded (id BIGINT, PRIMARY KEY (id))");
     TestingApi erin = admin.asNewUser("erin", meta);
@@ -145,7 +145,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldRefuseAFileBeyondTheLimitBeforeItComes() throws Exception {
+  void shouldRejectOversizedFileBeforeReceivingIt() throws Exception {
     String head =
         "POST /api/v1/uploads/default.huge?format=csv HTTP/1.1\r\n"
             + "Host: x\r\n"

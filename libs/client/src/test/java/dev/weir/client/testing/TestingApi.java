@@ -22,22 +22,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The REST API as a program of one user sees it.
+ * A REST client for one user.
  *
- * @param base of the process
- * @param token null: none is sent
+ * @param base the server's base URI
+ * @param token the access token; null to send none
  */
 public record TestingApi(URI base, @Nullable String token) {
   public static final ObjectMapper JSON = new ObjectMapper();
 
-  /** One connection for each call that is under way, so that going away closes it. */
+  /**
+   * Uses HTTP/1.1, with one connection per active request, so that abandoning a request closes its
+   * connection.
+   */
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** One event of a stream. */
+  /** One server-sent event. */
   public record Event(String name, JsonNode data) {}
 
-  /** The same process with the token of a user who is made for it, in a role of its own name. */
+  /** Creates a user, with a role of the same name, and returns a client for that user. */
   public TestingApi asNewUser(String name, MetaServiceBlockingStub meta) {
     succeed("CREATE USER " + name);
     succeed("CREATE ROLE " + name);
@@ -97,7 +100,7 @@ public record TestingApi(URI base, @Nullable String token) {
     }
   }
 
-  /** The failure of an answer, which must be written as every failure is. */
+  /** Returns the error of a response, asserting that it has the standard error format. */
   public static JsonNode error(HttpResponse<String> answer) {
     assertThat(answer.statusCode()).as(answer.body()).isGreaterThanOrEqualTo(400);
     assertThat(answer.headers().firstValue("Content-Type").orElse(""))
@@ -111,7 +114,7 @@ public record TestingApi(URI base, @Nullable String token) {
     return detail;
   }
 
-  /** Submits a statement; its id. */
+  /** Submits a statement and returns its query ID. */
   public String submit(String sql) {
     HttpResponse<String> answer =
         post("/api/v1/queries", JSON.createObjectNode().put("sql", sql).toString());
@@ -121,12 +124,12 @@ public record TestingApi(URI base, @Nullable String token) {
     return id;
   }
 
-  /** Follows a query to its end; the final status. */
+  /** Follows a query until it finishes and returns its final status. */
   public JsonNode await(String id) {
     return follow(id, event -> true).getLast().data();
   }
 
-  /** The events of a query for as long as {@code goOn} says, or to their end. */
+  /** Collects a query's events until {@code goOn} returns false or the stream ends. */
   public List<Event> follow(String id, Predicate<Event> goOn) {
     HttpResponse<Stream<String>> answer =
         send(
@@ -150,14 +153,14 @@ public record TestingApi(URI base, @Nullable String token) {
     return events;
   }
 
-  /** Runs a statement that must succeed; its final status. */
+  /** Runs a statement that must succeed and returns its final status. */
   public JsonNode succeed(String sql) {
     JsonNode status = await(submit(sql));
     assertThat(status.path("state").asText()).as(sql + "\n" + status).isEqualTo("SUCCEEDED");
     return status;
   }
 
-  /** The rows of a statement that must succeed, as JSON. */
+  /** Returns the rows of a statement that must succeed, as JSON. */
   public JsonNode rows(String sql) {
     HttpResponse<String> answer =
         get("/api/v1/queries/" + succeed(sql).path("id").asText() + "/rows");
@@ -165,7 +168,7 @@ public record TestingApi(URI base, @Nullable String token) {
     return json(answer).path("rows");
   }
 
-  /** The failure of a statement that must fail. */
+  /** Returns the error of a statement that must fail. */
   public JsonNode fail(String sql) {
     JsonNode status = await(submit(sql));
     assertThat(status.path("state").asText()).as(sql + "\n" + status).isEqualTo("FAILED");
