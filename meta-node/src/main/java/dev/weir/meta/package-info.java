@@ -1,4 +1,4 @@
-/** The meta node: who may do what, and which snapshot a table is at. */
+/** The meta node, which stores access control and the current snapshot of every table. */
 @NullMarked
 package dev.weir.meta;
 

@@ -21,22 +21,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the files of dropped tables, one table after the other, while nobody waits for it. Which
- * tables are left is in the log, in the very entry that dropped them: what a node did not finish is
- * finished by the next start, or by another node of the group. Thread-safe.
+ * Deletes the files of dropped tables in the background, one table at a time. Pending purges are
+ * recorded in the log entry that drops the table, so an unfinished purge is completed after a
+ * restart or by another node. Thread-safe.
  */
 public final class Purges implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Purges.class);
   private static final String NO_TENANT = "";
   private static final int PAGE = 100;
 
-  /** For tables of nodes that are gone, and for those whose store did not answer. */
+  /**
+   * Rescan interval, which picks up purges left by departed nodes and purges that failed because
+   * the object store was unavailable.
+   */
   private static final long LOOK_AGAIN_MINUTES = 10;
 
   private final MetaLog log;
   private final FileIO io;
 
-  /** The start is the first reason to look. */
+  /** Wakes the worker. The initial permit triggers a scan at startup. */
   private final Semaphore reasons = new Semaphore(1);
 
   private final Thread worker;
@@ -47,19 +50,19 @@ public final class Purges implements AutoCloseable {
     this.worker = Thread.ofPlatform().daemon().name("meta-purge").unstarted(this::run);
   }
 
-  /** Begins with what is left of earlier starts. */
+  /** Starts the worker, which first completes any purges left from earlier runs. */
   public static Purges start(MetaLog log, FileIO io) {
     Purges purges = new Purges(log, io);
     purges.worker.start();
     return purges;
   }
 
-  /** A table was dropped whose files are to go. */
+  /** Signals that a table was dropped and its files should be deleted. */
   void tableDropped() {
     reasons.release();
   }
 
-  /** Locations have become true that were not. */
+  /** Triggers a rescan, because relocation has made more locations valid. */
   public void lookAgain() {
     reasons.release();
   }
@@ -84,7 +87,7 @@ public final class Purges implements AutoCloseable {
       try {
         left = log.read(view -> List.copyOf(view.scan(Keys.purges(), from, PAGE)));
       } catch (WeirException notNow) {
-        LOG.info("purge waits reason={}", notNow.getMessage());
+        LOG.info("purge postponed reason={}", notNow.getMessage());
         return;
       }
       if (left.isEmpty()) {
@@ -107,13 +110,14 @@ public final class Purges implements AutoCloseable {
         ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
       }
     } catch (RuntimeException notNow) {
-      // The next look begins where this one ended.
+      // The next scan retries this table.
       LOG.warn("purge failed metadata={}", metadata, notNow);
     }
   }
 
   /**
-   * Deletes what is there of a table; its metadata last, so that the rest can be found until then.
+   * Deletes a table's remaining files and returns whether the purge is finished. Metadata is
+   * deleted last, so that a retry can still find the other files.
    */
   private boolean isPurged(String location) {
     TableMetadata table;
@@ -123,7 +127,8 @@ public final class Purges implements AutoCloseable {
       return true;
     } catch (RuntimeIOException unreadable) {
       if (unreadable.getCause() instanceof JsonProcessingException) {
-        LOG.warn("purge impossible: the metadata is damaged, the files stay metadata={}", location);
+        LOG.warn(
+            "cannot purge a table with corrupt metadata, leaving its files metadata={}", location);
         return true;
       }
       throw unreadable;
@@ -132,7 +137,8 @@ public final class Purges implements AutoCloseable {
     try {
       CatalogUtil.dropTableData(files, table);
     } catch (NotFoundException interrupted) {
-      // Lists of files go after the files: nothing but metadata was left.
+      // Manifests are deleted after data files, so an interrupted purge has left only metadata
+      // files.
       files.deleteFiles(
           table.previousFiles().stream().map(TableMetadata.MetadataLogEntry::file).toList());
       files.deleteFile(location);
@@ -140,7 +146,7 @@ public final class Purges implements AutoCloseable {
     return !files.hasFailed();
   }
 
-  /** What is not deleted yet is left to the next start. */
+  /** Stops the worker. Unfinished purges are completed at the next start. */
   @Override
   public void close() {
     worker.interrupt();

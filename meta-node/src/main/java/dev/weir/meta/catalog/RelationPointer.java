@@ -11,7 +11,10 @@ import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.view.ViewMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** The pointer from a name to its metadata file: what every commit comes down to. */
+/**
+ * The pointer from a table or view name to its current metadata file. Every commit is a swap of
+ * this pointer.
+ */
 final class RelationPointer {
   private RelationPointer() {}
 
@@ -34,9 +37,9 @@ final class RelationPointer {
   }
 
   /**
-   * Makes {@code write} move the pointer, provided that it is still {@code base}.
+   * Adds a compare-and-swap of the pointer to {@code write}.
    *
-   * @param base null: the name must be free and its namespace there
+   * @param base the expected pointer; if null, the name must be unused and its namespace must exist
    */
   static void move(
       ConditionalWrite write,

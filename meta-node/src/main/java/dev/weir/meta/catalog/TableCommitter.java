@@ -26,12 +26,12 @@ import org.apache.iceberg.rest.requests.UpdateTableRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the changes of one or several tables as one log entry: all of them, or none. The metadata
- * files are written first; an attempt that loses a race is made again on what won, as long as the
- * requirements of the request still hold. Thread-safe.
+ * Commits changes to one or more tables atomically, as one log entry. The metadata files are
+ * written first. An attempt that loses a race is retried on the winner's metadata, as long as the
+ * request's requirements still hold. Thread-safe.
  */
 public final class TableCommitter {
-  /** How often a commit that loses races is tried. */
+  /** Maximum number of attempts of a commit that conflicts with concurrent commits. */
   private static final int ATTEMPTS = 6;
 
   private static final long PAUSE_MILLIS_MAX = 50;
@@ -45,12 +45,11 @@ public final class TableCommitter {
 
   private final CatalogContext context;
 
-  /** Commits to the context's tenant. */
   public TableCommitter(CatalogContext context) {
     this.context = context;
   }
 
-  /** One table's part of a commit: from {@code base} (null: it is new) to {@code next}. */
+  /** The change to one table, from {@code base} (null for a new table) to {@code next}. */
   private record Change(
       TableIdentifier name,
       WeirTableOperations table,
@@ -62,11 +61,11 @@ public final class TableCommitter {
   }
 
   /**
-   * Makes all changes.
+   * Commits all changes atomically.
    *
-   * @return the tables after it, in the order of the changes
-   * @throws CommitFailedException when a requirement does not hold, or races were lost too often
-   * @throws NoSuchTableException when a table that is not to be created is not there
+   * @return the resulting table metadata, in the order of the changes
+   * @throws CommitFailedException if a requirement fails or all attempts conflict
+   * @throws NoSuchTableException if a table does not exist and is not being created
    */
   public List<TableMetadata> commit(List<UpdateTableRequest> changes) {
     requireDistinct(changes);
@@ -93,7 +92,8 @@ public final class TableCommitter {
     for (UpdateTableRequest change : changes) {
       if (!names.add(change.identifier())) {
         throw new BadRequestException(
-            "A transaction changes a table once, this one changes %s twice", change.identifier());
+            "A transaction may change each table only once, but it changes %s twice",
+            change.identifier());
       }
     }
   }
@@ -110,7 +110,7 @@ public final class TableCommitter {
     try {
       change.updates().forEach(update -> update.applyTo(next));
     } catch (RetryableValidationException e) {
-      // A sequence number or row id behind the table's: the client is to refresh and try again.
+      // The sequence number or row ID is behind the table's. The client should refresh and retry.
       throw new CommitFailedException(e, "Commit is stale: %s", e.getMessage());
     }
     return new Change(change.identifier(), table, base, next.build());
@@ -130,7 +130,10 @@ public final class TableCommitter {
         .orElseGet(TableMetadata::buildFromEmpty);
   }
 
-  /** The tables after the commit; empty when a race was lost and another attempt is left. */
+  /**
+   * Makes one attempt and returns the committed metadata, or empty if it conflicted and another
+   * attempt remains.
+   */
   private Optional<List<TableMetadata>> attempt(List<Change> planned, boolean last) {
     List<String> files = new ArrayList<>();
     List<TableMetadata> committed = new ArrayList<>();

@@ -27,16 +27,16 @@ import org.apache.iceberg.view.ViewOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One tenant's tables, views and namespaces as Iceberg's own catalog interfaces, without any check
- * of rights: doors check before. Each change is one log entry. Cheap to make; thread-safe, but a
- * catalog for one request is for one thread.
+ * Implements Iceberg's catalog interfaces for one tenant's tables, views and namespaces. It
+ * performs no authorization; callers must check privileges first. Each change is one log entry.
+ *
+ * <p>Cheap to create. Thread-safe, except that a catalog bound to a request ID is for one thread.
  */
 public final class WeirCatalog extends BaseMetastoreViewCatalog implements SupportsNamespaces {
   private final CatalogContext context;
   private final CatalogListing listing;
   private final NamespaceStore namespaces;
 
-  /** The catalog of the context's tenant. */
   public WeirCatalog(CatalogContext context) {
     this.context = context;
     this.listing = new CatalogListing(context);
@@ -68,7 +68,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
     return context.newLocation(identifier);
   }
 
-  /** Scans are counted where they run, not where the metadata is kept. */
+  /** Discards scan reports, because scans are measured on the engine nodes that run them. */
   @Override
   protected MetricsReporter metricsReporter() {
     return report -> {};
@@ -187,9 +187,9 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
   }
 
   /**
-   * Points a name to a metadata file that is there already.
+   * Registers a table for an existing metadata file.
    *
-   * @param overwrite whether a table that has the name is replaced; its files stay
+   * @param overwrite whether to replace an existing table of that name; its files are not deleted
    */
   @Override
   public Table registerTable(TableIdentifier name, String metadataLocation, boolean overwrite) {
@@ -228,8 +228,9 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
   }
 
   /**
-   * Its properties, the folder for its tables included: where no location is told, Trino has the
-   * catalog make a table first, and then refuses it since its folder is not empty.
+   * Returns the namespace's properties, including a default {@code location}. Without a location,
+   * Trino first has the catalog create a table and then rejects the table because its directory is
+   * not empty.
    */
   @Override
   public Map<String, String> loadNamespaceMetadata(Namespace namespace) {

@@ -13,9 +13,10 @@ import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One table: a commit writes the new metadata file and then moves the pointer by one log entry. The
- * file of a commit that has certainly failed is deleted; when nobody knows, it stays, since the
- * table may point to it. Not thread-safe, as Iceberg has it.
+ * Iceberg's table operations for one table. A commit writes the new metadata file and then swaps
+ * the pointer in one log entry. If the commit definitely failed, the file is deleted; if the
+ * outcome is unknown, it is kept, since the table may point to it. Not thread-safe, like Iceberg's
+ * base class.
  */
 final class WeirTableOperations extends BaseMetastoreTableOperations {
   private final CatalogContext context;
@@ -30,7 +31,7 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
     this.name = name;
   }
 
-  /** What the pointer was when the table was last refreshed; null: there was none. */
+  /** Returns the pointer as of the last refresh, or null if the table did not exist. */
   @Nullable Versioned<RelationRecord> pointer() {
     return pointer;
   }
@@ -56,7 +57,7 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
         found.value().getMetadataLocation(), failure -> false, 0, context.metadata()::load);
   }
 
-  /** Writes the metadata file of {@code next}, which is not committed by that. */
+  /** Writes the metadata file of {@code next} without committing it. */
   TableMetadata write(TableMetadata next) {
     LocationRule.check(context.root(), next);
     boolean registered = pointer == null && next.metadataFileLocation() != null;

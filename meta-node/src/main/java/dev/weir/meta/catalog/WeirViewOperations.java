@@ -11,7 +11,10 @@ import org.apache.iceberg.view.BaseViewOperations;
 import org.apache.iceberg.view.ViewMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** One view, kept as {@link WeirTableOperations} keeps a table. Not thread-safe. */
+/**
+ * Iceberg's view operations for one view. Commits work as in {@link WeirTableOperations}. Not
+ * thread-safe.
+ */
 final class WeirViewOperations extends BaseViewOperations {
   private final CatalogContext context;
   private final TableIdentifier name;

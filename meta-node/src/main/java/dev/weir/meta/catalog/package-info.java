@@ -1,5 +1,6 @@
 /**
- * The Iceberg catalog of a tenant: metadata files in the object store, pointers to them in the log.
+ * A tenant's Iceberg catalog: metadata files in the object store, and pointers to them in the Raft
+ * log.
  */
 @NullMarked
 package dev.weir.meta.catalog;

@@ -16,8 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * A transaction in the making: what must hold, which failure to raise when it does not, and what
- * changes. Not thread-safe; used once.
+ * Builds a conditional transaction from preconditions, the exception to throw for each, and
+ * mutations. Single-use and not thread-safe.
  */
 public final class ConditionalWrite {
   private static final int PROPOSAL_BYTES = 16;
@@ -42,51 +42,54 @@ public final class ConditionalWrite {
   }
 
   /**
-   * Which request a write stands for: the log takes one write for each id.
+   * The idempotency key of a write. The log applies at most one write per ID.
    *
-   * @param id unique in the tenant
-   * @param fingerprint tells requests that use the same id by mistake apart; may be empty
+   * @param id unique within the tenant
+   * @param fingerprint detects different requests that reuse an ID by mistake; may be empty
    */
   public record RequestId(String id, ByteString fingerprint) {
-    /** One that nobody else has. */
+    /** Returns a new random request ID. */
     public static RequestId unique() {
       return new RequestId(UUID.randomUUID().toString(), ByteString.EMPTY);
     }
   }
 
   /**
+   * The result of a committed write.
+   *
    * @param index the log entry that made the change
-   * @param replayed an earlier request of the same id had made it, and not this very write
+   * @param replayed whether an earlier request with the same ID made the change, rather than this
+   *     write
    */
   public record Written(long index, boolean replayed) {}
 
-  /** A write that is not repeated by anybody but this node. */
+  /** Starts a write that only this node may retry. */
   public static ConditionalWrite of(String tenant) {
     return new ConditionalWrite(tenant, RequestId.unique());
   }
 
-  /** A write for a request that its sender may repeat. */
+  /** Starts a write for a request that the client may retry. */
   public static ConditionalWrite of(String tenant, RequestId requestId) {
     return new ConditionalWrite(tenant, requestId);
   }
 
-  /** The key must have no value. */
+  /** Requires that the key does not exist. */
   public ConditionalWrite requireAbsent(byte[] key, Supplier<? extends RuntimeException> failure) {
     return require(condition(key).setAbsent(true), failure);
   }
 
-  /** The key must have a value. */
+  /** Requires that the key exists. */
   public ConditionalWrite requirePresent(byte[] key, Supplier<? extends RuntimeException> failure) {
     return require(condition(key).setPresent(true), failure);
   }
 
-  /** The value must be the one that the log entry {@code changedAt} wrote. */
+  /** Requires that the key was last written by the log entry {@code changedAt}. */
   public ConditionalWrite requireUnchanged(
       byte[] key, long changedAt, Supplier<? extends RuntimeException> failure) {
     return require(condition(key).setChangedAt(changedAt), failure);
   }
 
-  /** No key may start with {@code prefix}. */
+  /** Requires that no key starts with {@code prefix}. */
   public ConditionalWrite requireNoneBelow(
       byte[] prefix, Supplier<? extends RuntimeException> failure) {
     return require(condition(prefix).setPrefixAbsent(true), failure);
@@ -108,19 +111,19 @@ public final class ConditionalWrite {
     return change(key, Mutation.newBuilder().setPut(value.toByteString()));
   }
 
-  /** Removes the key. None there is no error. */
+  /** Deletes the key if it exists. */
   public ConditionalWrite delete(byte[] key) {
     return change(key, Mutation.newBuilder().setDelete(true));
   }
 
-  /** Raises the version of the tenant's catalog. */
+  /** Advances the version of the tenant's catalog. */
   public ConditionalWrite changesCatalog() {
     return change(
         Keys.catalogVersion(transaction.getTenant()),
         Mutation.newBuilder().setPut(ByteString.EMPTY));
   }
 
-  /** Raises the version of the tenant's principals, tokens and roles, and so of its catalog. */
+  /** Advances the version of the tenant's principals, tokens and roles, and also of its catalog. */
   public ConditionalWrite changesAccess() {
     return change(
             Keys.accessVersion(transaction.getTenant()),
@@ -134,11 +137,11 @@ public final class ConditionalWrite {
   }
 
   /**
-   * Makes the change.
+   * Commits the transaction.
    *
-   * @throws RuntimeException the failure of the first condition that does not hold
-   * @throws WeirException as {@link MetaLog#write}; BAD_REQUEST when the request id was used before
-   *     for another request
+   * @throws RuntimeException the exception of the first precondition that fails
+   * @throws WeirException like {@link MetaLog#write}, or BAD_REQUEST if the request ID was already
+   *     used for a different request
    */
   public Written commit(MetaLog log) {
     Outcome outcome = log.write(transaction.build());
@@ -148,11 +151,12 @@ public final class ConditionalWrite {
         if (!outcome.getFingerprint().equals(transaction.getFingerprint())) {
           throw new WeirException(
               ErrorCode.BAD_REQUEST,
-              "the idempotency key was used before, for another request",
+              "the idempotency key was already used for a different request",
               "Use a new key for each request.");
         }
-        // A leader that is lost may have committed the write before it answered: then it was sent
-        // again, and is found to be made already. What belongs to it is in use.
+        // A failed leader may have committed this same write without responding, in which case the
+        // resend is a replay. That does not count as an earlier request: this write's files are in
+        // use.
         boolean own = outcome.getProposal().equals(transaction.getProposal());
         yield new Written(outcome.getIndex(), !own);
       }
@@ -160,7 +164,7 @@ public final class ConditionalWrite {
       case STATUS_UNSPECIFIED, UNRECOGNIZED ->
           throw new WeirException(
               ErrorCode.COMMIT_STATE_UNKNOWN,
-              "a meta node of another release answered with an unknown outcome",
+              "a meta node of another release returned an unknown outcome",
               "Finish the upgrade of the meta nodes.");
     };
   }

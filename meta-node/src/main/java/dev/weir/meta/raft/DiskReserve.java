@@ -8,25 +8,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Keeps the last bytes of a node's disk for what is under way. A change that comes when they are
- * all that is left is refused before it reaches the log; a log or state that met a full disk would
- * stop the node until its next start. Thread-safe.
+ * Reserves free disk space for in-flight writes. When only the reserve is left, new writes are
+ * rejected before they reach the log, because a full disk would stop the node until it is
+ * restarted. Thread-safe.
  */
 final class DiskReserve {
-  // Finding it reads the machine's table of mounts, asking it is one call.
+  // Cached, because looking up the file store reads the mount table, whereas querying it is one
+  // system call.
   private final FileStore disk;
   private final long bytes;
 
   /**
-   * @param folder on the disk that is watched; it is there
-   * @param bytes that changes leave free; 0: nothing
+   * Creates the reserve.
+   *
+   * @param folder an existing directory on the disk to monitor
+   * @param bytes free space that writes must leave; 0 disables the check
    */
   DiskReserve(Path folder, long bytes) throws IOException {
     this.disk = Files.getFileStore(folder);
     this.bytes = bytes;
   }
 
-  /** Whether another change may be logged. A disk that does not tell its space has enough. */
+  /**
+   * Returns whether another write may be logged. Returns true if the free space cannot be
+   * determined.
+   */
   boolean hasRoom() {
     try {
       return bytes == 0 || disk.getUsableSpace() >= bytes;
@@ -35,11 +41,11 @@ final class DiskReserve {
     }
   }
 
-  /** What the sender of a change hears when there is no room; nothing has happened. */
+  /** Returns the error for a write that was rejected for lack of space and had no effect. */
   static WeirException exhausted() {
     return new WeirException(
         ErrorCode.DISK_FULL,
-        "the disk of the catalog is full: the change was refused",
-        "Nothing was changed. Free some space on the disk of the meta node and try again.");
+        "the catalog's disk is full, so the change was rejected",
+        "Nothing was changed. Free up space on the meta node's disk and try again.");
   }
 }

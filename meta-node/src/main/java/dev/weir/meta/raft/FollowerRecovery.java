@@ -10,18 +10,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Helps a node of a group back to which its leader sends nothing that it can use. The leader
- * remembers how far the node's log went and believes no less: of a node that has lost its disk it
- * does not believe that it is empty. A new leader has no such memory: while this node knows none,
- * or knows one and has nothing, it asks the leader to step down.
+ * Recovers a follower that receives no usable entries from its leader.
+ *
+ * <p>The leader remembers how far the follower's log reached and never lowers that index, even if
+ * the follower has lost its disk. A new leader has no such memory. So while this node knows no
+ * leader, or has applied nothing, it asks the leader to step down.
  */
 final class FollowerRecovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FollowerRecovery.class);
 
-  /** Longer than a healthy leader needs to send a snapshot of the usual size. */
+  /**
+   * Initial wait before asking the leader to step down. Longer than a healthy leader needs to send
+   * a typical snapshot.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** Each time that it did not help, it waits twice as long before it asks again. */
+  /** Upper bound of the wait, which doubles after each unsuccessful request. */
   private static final Duration PATIENCE_MAX = Duration.ofMinutes(2);
 
   private static final Duration POLL = Duration.ofMillis(200);
@@ -40,7 +44,7 @@ final class FollowerRecovery implements AutoCloseable {
     this.reports = reports;
   }
 
-  /** For a node that is not alone. */
+  /** Starts the recovery thread. Only for members of a multi-node group. */
   static FollowerRecovery start(
       RaftServer.Division division, GroupClient group, PeerReports reports) {
     FollowerRecovery recovery = new FollowerRecovery(division, group, reports);
@@ -70,12 +74,12 @@ final class FollowerRecovery implements AutoCloseable {
     boolean member =
         reports.leader().map(leader -> leader.getMembersList().contains(self)).orElse(false);
     if (client == null || !member) {
-      // Not taken in yet, or not any more, or nobody leads who could step down.
+      // This node is not a member yet or any more, or there is no leader to step down.
       return;
     }
     try {
       LOG.warn(
-          "left behind applied={}, asking leader={} to step down",
+          "follower is stuck, asking the leader to step down applied={} leader={}",
           info.getLastAppliedIndex(),
           info.getLeaderId());
       client.admin().transferLeadership(null, STEP_DOWN_MILLIS);

@@ -15,8 +15,9 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from a node to the members of its group, whoever they are at the moment. A call that is
- * under way when they change can fail; whoever made it repeats it. Thread-safe.
+ * Provides a Raft client for the group's current members, and replaces it when the membership
+ * changes. A call in progress during a change can fail and must be retried by its caller.
+ * Thread-safe.
  */
 final class GroupClient implements AutoCloseable {
   private final RaftServer.Division division;
@@ -38,7 +39,7 @@ final class GroupClient implements AutoCloseable {
     this.retries = retries;
   }
 
-  /** Null while this node knows of no member, and after it was closed. */
+  /** Returns the current client, or null if no members are known or this object is closed. */
   synchronized @Nullable RaftClient find() {
     RaftConfiguration members = division.getRaftConf();
     Map<String, String> now = addresses(members.getAllPeers());
@@ -71,7 +72,7 @@ final class GroupClient implements AutoCloseable {
     try {
       client.close();
     } catch (IOException expected) {
-      // Its connections are gone either way.
+      // The client's connections are gone either way.
     }
     client = null;
   }

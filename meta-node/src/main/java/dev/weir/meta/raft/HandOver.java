@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets another member lead before the leader goes (leadership transfer, Ongaro 2014, section 3.10):
- * changes wait for milliseconds instead of an election, which begins only when the leader has been
- * missed for a second.
+ * Transfers leadership to another member before the leader shuts down (Ongaro 2014, section 3.10).
+ * Writes then pause for milliseconds instead of waiting for an election, which starts only after a
+ * second without a leader.
  */
 final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
 
-  /** For one member; one that takes longer will not do. */
+  /** Timeout of the transfer to one member. A slower member is skipped. */
   private static final long MILLIS_MAX = 2_000;
 
   private final RaftServer server;
@@ -31,7 +31,10 @@ final class HandOver {
     this.division = division;
   }
 
-  /** Whether another member leads afterwards; at once where this one does not. */
+  /**
+   * Transfers leadership and returns whether this node is no longer the leader. Returns immediately
+   * on a follower.
+   */
   boolean run() {
     if (!division.getInfo().isLeader()) {
       return true;
@@ -39,7 +42,7 @@ final class HandOver {
     return followers().stream().anyMatch(this::transferTo);
   }
 
-  /** Those that were heard from last in front. */
+  /** Returns the followers, most recently heard from first. */
   private List<RaftPeerId> followers() {
     return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
         .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
@@ -65,7 +68,7 @@ final class HandOver {
       }
       return done;
     } catch (IOException refused) {
-      LOG.debug("leadership is not handed over to " + follower, refused);
+      LOG.debug("cannot transfer leadership to " + follower, refused);
       return false;
     }
   }

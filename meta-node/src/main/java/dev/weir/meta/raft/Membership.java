@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes who belongs to the group, from any of its nodes. Whoever comes is sent the log before it
- * counts, so that a node that does not start takes nothing from the others. Asked again, it goes on
- * where it was. Thread-safe.
+ * Changes the group's membership, from any node. A new member catches up on the log before it gets
+ * a vote, so a node that fails to start does not affect the quorum. A repeated request resumes
+ * where the previous one stopped. Thread-safe.
  */
 final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
@@ -37,8 +37,10 @@ final class Membership {
   }
 
   /**
-   * @param wanted all members afterwards
-   * @throws WeirException UNAVAILABLE when it is not done in time; then a part of it may be
+   * Changes the membership one member at a time.
+   *
+   * @param wanted the complete target membership
+   * @throws WeirException UNAVAILABLE on timeout, in which case the change may be partly applied
    */
   void change(List<MetaConfig.Peer> wanted, long timeoutMillis) {
     List<RaftPeer> peers = RaftSettings.peers(wanted);
@@ -57,17 +59,20 @@ final class Membership {
       if (System.nanoTime() > deadline) {
         throw new WeirException(
             ErrorCode.UNAVAILABLE,
-            "the meta group did not get from " + ids(current) + " to " + ids(peers) + " in time",
-            "Check that every node that is to come is running and reached by the others, and ask"
-                + " again.");
+            "timed out changing the members of the meta group from "
+                + ids(current)
+                + " to "
+                + ids(peers),
+            "Check that every new node is running and reachable from the others, and "
+                + "try again.");
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
   /**
-   * What others have changed and was acknowledged is known here afterwards. A step can cost the
-   * group its leader for longer than a reader waits for one.
+   * Waits until this node has applied all acknowledged changes. Retries until the deadline, because
+   * a membership step can leave the group without a leader for longer than the read timeout.
    */
   private void awaitBarrier(long deadline) {
     while (true) {
@@ -86,14 +91,17 @@ final class Membership {
     }
   }
 
-  /** A step that fails is taken again: the leader takes it only from the members given here. */
+  /**
+   * Requests one membership step. It is a compare-and-set on {@code from}, so a failed step is safe
+   * to retry.
+   */
   private void step(List<RaftPeer> from, List<RaftPeer> to) {
     RaftClient client = group.find();
     if (client == null) {
       return;
     }
     try {
-      LOG.info("change members from={} to={}", ids(from), ids(to));
+      LOG.info("changing members from={} to={}", ids(from), ids(to));
       client
           .admin()
           .setConfiguration(
@@ -103,7 +111,7 @@ final class Membership {
                   .setServersInNewConf(to)
                   .build());
     } catch (IOException notYet) {
-      LOG.info("members not changed to={} reason={}", ids(to), notYet.getMessage());
+      LOG.info("membership change failed to={} reason={}", ids(to), notYet.getMessage());
     }
   }
 

@@ -9,15 +9,16 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * The way from one group to another, one member at a time: first those that come, so that the group
- * never has fewer members than it began or ends with, then those that go. Members are the same when
- * their ids are. One whose address another member is to have is lost with its disk: it goes before
- * that one comes, since the log would be sent to both at one place. Pure.
+ * Plans a membership change as a sequence of single-member steps. Members are compared by ID.
+ *
+ * <p>Additions come before removals, so the group never shrinks below its initial or final size.
+ * The exception is a member whose address a new member takes over: it has lost its disk and is
+ * removed first, because otherwise the log would be replicated to both at one address.
  */
 final class MembershipSteps {
   private MembershipSteps() {}
 
-  /** The members after the next step; empty when there is none left to do. */
+  /** Returns the membership after the next step, or empty if the target is reached. */
   static Optional<List<RaftPeer>> next(List<RaftPeer> current, List<RaftPeer> wanted) {
     Optional<RaftPeer> lost = replaced(current, wanted);
     if (lost.isPresent()) {
@@ -32,7 +33,7 @@ final class MembershipSteps {
     return missing(current, wanted).map(going -> without(current, going));
   }
 
-  /** A member whose place one that comes is to have. */
+  /** Finds a departing member whose address a new member takes over. */
   private static Optional<RaftPeer> replaced(List<RaftPeer> current, List<RaftPeer> wanted) {
     Set<RaftPeerId> there = ids(current);
     Set<String> taken =
@@ -54,7 +55,7 @@ final class MembershipSteps {
     return peers.stream().map(RaftPeer::getId).collect(Collectors.toSet());
   }
 
-  /** The first of {@code peers} that is not among {@code others}. */
+  /** Returns the first of {@code peers} that is not in {@code others}. */
   private static Optional<RaftPeer> missing(List<RaftPeer> peers, List<RaftPeer> others) {
     Set<RaftPeerId> there = ids(others);
     return peers.stream().filter(peer -> !there.contains(peer.getId())).findFirst();

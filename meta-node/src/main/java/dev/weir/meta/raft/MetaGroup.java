@@ -4,20 +4,23 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.WeirException;
 import java.util.List;
 
-/** The meta group as one of its nodes sees it. Thread-safe; calls block. */
+/**
+ * The status and membership of the meta Raft group, as seen from one node. Thread-safe; calls
+ * block.
+ */
 public interface MetaGroup {
 
-  /** Who leads, and how far this node is. */
+  /** Returns the current leader and this node's log position. */
   RaftStatus status();
 
   /**
-   * Changes who belongs to the group, from any of its nodes, one member at a time; whoever comes is
-   * sent the log before it counts. Asked again, it goes on where it was. Members are the same when
-   * their ids are.
+   * Changes the membership one member at a time. Can be called on any node. A new member catches up
+   * on the log before it gets a vote, and a repeated request resumes where the previous one
+   * stopped. Members are compared by ID.
    *
-   * @param members all members afterwards
-   * @throws WeirException UNAVAILABLE when it is not done in time; then a part of it may be.
-   *     BAD_REQUEST when this node is alone for good
+   * @param members the complete target membership
+   * @throws WeirException UNAVAILABLE on timeout, in which case the change may be partly applied;
+   *     BAD_REQUEST if this is a permanent single-member group
    */
   void changeMembers(List<MetaConfig.Peer> members, long timeoutMillis);
 }

@@ -6,23 +6,26 @@ import dev.weir.meta.state.v1.Outcome;
 import dev.weir.meta.state.v1.Transaction;
 import java.util.function.Function;
 
-/** The replicated log as the rest of the node uses it. Thread-safe; calls block. */
+/**
+ * The interface through which the rest of the node uses the replicated log. Thread-safe; calls
+ * block.
+ */
 public interface MetaLog {
 
   /**
-   * Replicates the transaction and applies it. Attempts are repeated through changes of leader
-   * until the write timeout; the request id keeps it from being applied twice.
+   * Replicates and applies a transaction. Retries across leader changes until the write timeout;
+   * the request ID prevents it from being applied twice.
    *
-   * @throws WeirException UNAVAILABLE when it was certainly not applied, COMMIT_STATE_UNKNOWN when
-   *     it may have been, BAD_REQUEST when it is too large for a log entry
+   * @throws WeirException UNAVAILABLE if it was definitely not applied, COMMIT_STATE_UNKNOWN if it
+   *     may have been, BAD_REQUEST if it is too large for a log entry
    */
   Outcome write(Transaction transaction);
 
   /**
-   * Reads the state as it is after every write that was acknowledged before this call.
+   * Performs a linearizable read, which sees every write acknowledged before this call.
    *
-   * @param query must not block, and not use the view afterwards
-   * @throws WeirException UNAVAILABLE when there is no leader until the read timeout
+   * @param query must not block or retain the view
+   * @throws WeirException UNAVAILABLE if there is no leader within the read timeout
    */
   <T> T read(Function<StateView, T> query);
 }

@@ -31,16 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed log entries to the state. Ratis counts from the last snapshot and hands out
- * entries that the state on disk already has; those are skipped. A disk that fails stops the node:
- * going on would make it answer differently from its peers. The entry is in the log all the same
- * and is applied by the next start, so the answer must not be a failure: that is what a change gets
- * that was refused before it was logged.
+ * Applies committed log entries to the state. Ratis replays from the last snapshot, so entries that
+ * the on-disk state already contains are skipped.
+ *
+ * <p>A disk failure stops the node, because continuing would make it diverge from its peers. The
+ * entry is still in the log and is applied at the next start, so the reply must not be a failure,
+ * which would mean that the write was rejected before it was logged.
  */
 final class MetaStateMachine extends BaseStateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(MetaStateMachine.class);
 
-  /** Answer to a change that is logged and not applied here: no outcome. */
+  /** The reply for a write that is logged but not applied on this node. It carries no outcome. */
   private static final Message UNDECIDED =
       Message.valueOf(ByteString.copyFrom(Outcome.getDefaultInstance().toByteArray()));
 
@@ -54,13 +55,13 @@ final class MetaStateMachine extends BaseStateMachine {
     this.reserve = reserve;
   }
 
-  /** On the leader, before a change reaches the log. The only reason to refuse it is the disk. */
+  /** Runs on the leader before a write is logged. Rejects the write only if disk space is low. */
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
     TransactionContext transaction = super.startTransaction(request);
     return reserve.hasRoom()
         ? transaction
-        : transaction.setException(new IOException("no room for the log"));
+        : transaction.setException(new IOException("not enough disk space for the Raft log"));
   }
 
   @Override
@@ -82,7 +83,7 @@ final class MetaStateMachine extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
 
-  /** After the leader has sent a snapshot. */
+  /** Loads the snapshot that the leader has just installed. */
   @Override
   public void reinitialize() throws IOException {
     load(snapshots.loadLatestSnapshot());
@@ -97,7 +98,8 @@ final class MetaStateMachine extends BaseStateMachine {
       return;
     }
     if (snapshot.getIndex() > store.appliedIndex()) {
-      LOG.info("restore snapshot={} applied={}", snapshot.getIndex(), store.appliedIndex());
+      LOG.info(
+          "restoring state from snapshot={} applied={}", snapshot.getIndex(), store.appliedIndex());
       store.restore(snapshot.getFile().getPath());
     }
     setLastAppliedTermIndex(snapshot.getTermIndex());
@@ -106,7 +108,7 @@ final class MetaStateMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext context) {
     if (broken) {
-      // What comes behind an entry that is missing must not be applied either.
+      // Entries after a failed entry must not be applied either.
       return CompletableFuture.completedFuture(UNDECIDED);
     }
     LogEntryProto entry = context.getLogEntry();
@@ -116,7 +118,7 @@ final class MetaStateMachine extends BaseStateMachine {
       return CompletableFuture.completedFuture(
           Message.valueOf(ByteString.copyFrom(outcome.toByteArray())));
     } catch (IOException | RuntimeException e) {
-      LOG.error("apply failed index={}, stopping this node", entry.getIndex(), e);
+      LOG.error("cannot apply log entry, stopping this node index={}", entry.getIndex(), e);
       broken = true;
       Thread.ofVirtual().start(this::stopServer);
       return CompletableFuture.completedFuture(UNDECIDED);
@@ -145,18 +147,18 @@ final class MetaStateMachine extends BaseStateMachine {
               try {
                 server.close();
               } catch (IOException e) {
-                LOG.error("cannot stop", e);
+                LOG.error("cannot stop the Raft server", e);
               }
             });
   }
 
-  /** Reads only wait for their turn here; the state is then read in process. */
+  /** Serves only as a read barrier. The caller then reads the state directly. */
   @Override
   public CompletableFuture<Message> query(Message request) {
     return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
-  /** A question of another node: what this one knows of itself, as far as it is. */
+  /** Returns this node's current {@code NodeReport} to a peer, without waiting for the log. */
   @Override
   public CompletableFuture<Message> queryStale(Message request, long minIndex) {
     return getServer()

@@ -12,7 +12,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** Makes a node's report of itself and brings it to the other nodes. */
+/** Builds and serializes the reports in which a node describes its Raft state to its peers. */
 final class NodeReports {
   private NodeReports() {}
 
@@ -36,13 +36,16 @@ final class NodeReports {
     return peers.stream().map(peer -> peer.getId().toString()).toList();
   }
 
-  /** A node that is told of a later term still holds its old office for a moment. */
+  /**
+   * Returns whether the node leads in this term. A node that has just learned of a later term
+   * briefly keeps its old leader role.
+   */
   private static boolean leadsIn(long term, DivisionInfo info) {
     try {
       RoleInfoProto role = info.getRoleInfoProto();
       return role.hasLeaderInfo() && role.getLeaderInfo().getTerm() == term;
     } catch (IllegalStateException changing) {
-      // Ratis does not tell the term of an office that is just ending.
+      // Ratis throws while the node is stepping down.
       return false;
     }
   }

@@ -22,16 +22,20 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the group up to where it has acknowledged writes: this node and, at once, every other one,
- * until a majority proves it ({@link ReadIndex}). Ratis 3.3 has such a question too, but its leader
- * answers it from memory when nothing was written since the last one, also when the group has
- * another leader by then. Thread-safe.
+ * Determines the read index by polling all members in parallel until a majority confirms a leader;
+ * see {@link ReadIndex}. Thread-safe.
+ *
+ * <p>Ratis 3.3 has its own read index request, but its leader serves that from memory if nothing
+ * was written since the previous request, even if the group has elected another leader in the
+ * meantime.
  */
 final class PeerReports {
-  /** Unanswered questions to one node; a node that does not answer is not asked more. */
+  /**
+   * Maximum number of outstanding requests per peer. An unresponsive peer gets no further requests.
+   */
   private static final int UNANSWERED_MAX = 4;
 
-  /** A node answers whatever it has applied, even nothing. */
+  /** The minimum index for stale reads. A peer responds even if it has applied nothing. */
   private static final long ANY_INDEX = -1;
 
   private final RaftServer.Division division;
@@ -42,7 +46,9 @@ final class PeerReports {
   private record Answer(String node, @Nullable NodeReport report) {}
 
   /**
-   * @param client answers or fails within the timeout
+   * Creates the poller.
+   *
+   * @param client must respond or fail within the timeout
    */
   PeerReports(RaftServer.Division division, GroupClient client, long timeoutNanos) {
     this.division = division;
@@ -50,17 +56,23 @@ final class PeerReports {
     this.timeoutNanos = timeoutNanos;
   }
 
-  /** Empty when no majority answered in time, or it has no leader at the moment. */
+  /**
+   * Returns the read index, or empty if no majority responded in time or there is currently no
+   * leader.
+   */
   OptionalLong readIndex() {
     return ReadIndex.of(ask(reports -> ReadIndex.of(reports).isPresent()));
   }
 
-  /** What the leader says of the group; empty as for {@link #readIndex}. */
+  /** Returns the confirmed leader's report, or empty in the same cases as {@link #readIndex}. */
   Optional<NodeReport> leader() {
     return ReadIndex.leader(ask(reports -> ReadIndex.leader(reports).isPresent()));
   }
 
-  /** The reports that came until they were enough, by node. */
+  /**
+   * Collects reports by node ID until {@code enough} accepts them, all peers have responded, or the
+   * timeout expires.
+   */
   private Map<String, NodeReport> ask(Predicate<Map<String, NodeReport>> enough) {
     long deadline = System.nanoTime() + timeoutNanos;
     RaftPeerId self = division.getId();

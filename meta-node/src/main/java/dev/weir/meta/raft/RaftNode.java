@@ -21,7 +21,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.jspecify.annotations.Nullable;
 
-/** One member of the meta group: its log, its state and its way to the leader. */
+/** One member of the meta Raft group, with its log, its state and its connection to the leader. */
 public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(2);
 
@@ -50,8 +50,8 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
   }
 
   /**
-   * Starts the node. Alone it is ready when this returns; a group becomes ready when a majority has
-   * started, and a node that joins one when it was taken in.
+   * Starts the node. A single node is ready when this method returns. A new group becomes ready
+   * once a majority has started, and a joining node once it has been added.
    *
    * @throws WeirException DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, PORT_IN_USE
    */
@@ -87,7 +87,8 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
     long deadline = System.nanoTime() + Duration.ofMillis(timeoutMillis).toNanos();
     while (!division.getInfo().isLeaderReady()) {
       if (System.nanoTime() > deadline) {
-        throw new WeirException(ErrorCode.UNAVAILABLE, "the meta log was not ready in time");
+        throw new WeirException(
+            ErrorCode.UNAVAILABLE, "the meta Raft log did not become ready in time");
       }
       LockSupport.parkNanos(POLL.toNanos());
     }
@@ -101,22 +102,23 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
       if (cause instanceof BindException) {
         return new WeirException(
             ErrorCode.PORT_IN_USE,
-            "the meta log cannot listen: " + cause.getMessage(),
-            "Stop what listens there, or change the port in the peer list of every node.",
+            "the meta Raft server cannot listen on its port: " + cause.getMessage(),
+            "Stop the process that uses the port, or change the port in the peer list "
+                + "of every node.",
             e);
       }
       if (cause instanceof OverlappingFileLockException) {
         return new WeirException(
             ErrorCode.DATA_FOLDER_IN_USE,
             "the meta log in " + config.dataFolder() + " is in use",
-            "Stop the process that uses it, or choose another data folder.",
+            "Stop the process that uses it, or choose another data directory.",
             e);
       }
     }
     return new WeirException(
         ErrorCode.DATA_FOLDER_UNUSABLE,
         "the meta log in " + config.dataFolder() + " cannot be opened: " + e.getMessage(),
-        "Check that the folder can be written and the disk is not full.",
+        "Check that the directory is writable and the disk is not full.",
         e);
   }
 
@@ -136,13 +138,13 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
     if (peers == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the meta node " + server.getId() + " has no port by which others could reach its log",
-          "Only a warehouse in a cluster has a meta group that grows.");
+          "the meta node " + server.getId() + " has no Raft port, so other members cannot reach it",
+          "Members can be added only to a warehouse that runs on Kubernetes.");
     }
     new Membership(division, peers.group(), barrier).change(members, timeoutMillis);
   }
 
-  /** The state, for caches that follow its changes. */
+  /** Returns the state store, for caches that subscribe to its changes. */
   public StateStore store() {
     return store;
   }
@@ -160,16 +162,16 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
   }
 
   /**
-   * Lets another member lead, if this one does and another can. For a node that is about to close:
-   * it can be elected again.
+   * Transfers leadership to another member, if this node leads and another member can take over.
+   * Call it just before closing, since this node could otherwise be elected again.
    *
-   * @return whether it does not lead any more
+   * @return whether this node is no longer the leader
    */
   public boolean handOver() {
     return peers == null || new HandOver(server, division).run();
   }
 
-  /** At once, as if the process had died. */
+  /** Stops the node immediately, without transferring leadership, as if the process had died. */
   @Override
   public void close() {
     if (peers != null) {
@@ -186,7 +188,7 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
     try {
       server.close();
     } catch (IOException expected) {
-      // Nothing is lost: what was acknowledged is synced, and the next start recovers.
+      // No data is lost: acknowledged writes are synced, and the next start recovers.
     }
   }
 }

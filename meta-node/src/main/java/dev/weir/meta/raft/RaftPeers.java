@@ -9,11 +9,11 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * What a node has for the other nodes of its group.
+ * A node's clients and background tasks for communicating with its peers.
  *
- * @param group for what is done by the leader
- * @param questions for short questions, which are asked again rather than waited for
- * @param reports asks them
+ * @param group client for requests to the leader
+ * @param questions client for short status probes, which time out quickly and are then repeated
+ * @param reports polls the peers through that client
  */
 record RaftPeers(
     GroupClient group, GroupClient questions, PeerReports reports, FollowerRecovery recovery)
@@ -22,7 +22,7 @@ record RaftPeers(
   private static final TimeDuration PAUSE = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
 
   static RaftPeers start(MetaConfig config, RaftServer.Division division) {
-    // Repeating for longer is done where the deadline is known.
+    // Longer retries happen in the callers, which know the deadline.
     GroupClient group =
         new GroupClient(
             division,

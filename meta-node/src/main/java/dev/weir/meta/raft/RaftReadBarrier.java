@@ -18,14 +18,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until this node has applied every write that was acknowledged anywhere before the wait
- * began. Alone, a node that leads has done so already. In a group a majority has to confirm who
- * leads ({@link PeerReports}); a lease would save that round, but trusts that no follower which
- * renewed it has been restarted since, so it is not used.
+ * began.
+ *
+ * <p>A single node that leads has already done so. In a group, a majority must confirm the leader
+ * ({@link PeerReports}). A leader lease would save that round trip, but is not used because it
+ * assumes that no follower that renewed it has restarted since.
  */
 final class RaftReadBarrier {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** A question that a leader took with it is asked again; a slow group is given longer then. */
+  /**
+   * Timeout of the first attempt, so that a request lost with a leader is soon retried. It doubles
+   * with each retry to accommodate a slow group.
+   */
   private static final long FIRST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final RaftServer server;
@@ -36,7 +41,9 @@ final class RaftReadBarrier {
   private final AtomicLong calls = new AtomicLong();
 
   /**
-   * @param rounds asks a group of several; null when this node is alone
+   * Creates the barrier.
+   *
+   * @param rounds polls the group for the read index; null for a single node
    */
   RaftReadBarrier(
       RaftServer server,
@@ -57,8 +64,8 @@ final class RaftReadBarrier {
       if (System.nanoTime() > deadline || !division.getInfo().isAlive()) {
         throw new WeirException(
             ErrorCode.UNAVAILABLE,
-            "the meta group has no leader that answers",
-            "Try again in a moment; check that a majority of the meta nodes is running.");
+            "the meta group has no responding leader",
+            "Try again shortly, and check that a majority of the meta nodes is running.");
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
@@ -88,9 +95,7 @@ final class RaftReadBarrier {
     return division.getInfo().getLastAppliedIndex() >= index;
   }
 
-  /**
-   * Asks the leader for what this node has not got yet, instead of waiting for the next heartbeat.
-   */
+  /** Requests the missing entries from the leader instead of waiting for the next heartbeat. */
   private boolean follow(long deadline)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
     RaftClientRequest request =

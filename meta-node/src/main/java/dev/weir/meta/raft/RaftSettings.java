@@ -20,9 +20,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** What a node's configuration means to Ratis. Pure. */
+/** Translates a node's configuration to Ratis settings. */
 final class RaftSettings {
-  /** Bytes of one transaction: below every limit that Ratis has on an entry. */
+  /** Maximum size of a transaction, chosen to be below all of Ratis's entry limits. */
   static final int TRANSACTION_BYTES_MAX = 1 << 20;
 
   private static final RaftGroupId GROUP =
@@ -34,7 +34,10 @@ final class RaftSettings {
 
   private RaftSettings() {}
 
-  /** The group as this node founds it, or without members when it waits to be taken in. */
+  /**
+   * Returns the initial group, which has no members if this node is waiting to join an existing
+   * group.
+   */
   static RaftGroup group(MetaConfig config) {
     return RaftGroup.valueOf(GROUP, peers(config.founders()));
   }
@@ -66,7 +69,7 @@ final class RaftSettings {
     return properties;
   }
 
-  /** For the log's connections: the check of recipients, and keys where they use TLS. */
+  /** Returns the transport parameters: the {@link RecipientCheck} and, with TLS, the keys. */
   static Parameters parameters(MetaConfig config) {
     Parameters parameters = new Parameters();
     if (config.alone()) {
@@ -82,14 +85,17 @@ final class RaftSettings {
               .setKeyManager(tls.keys())
               .setTrustManager(tls.trust())
               .setMutualTls(true)
-              // Its own choice is a native library that would be unpacked at every start.
+              // The default provider is a native library that would be unpacked at every start.
               .setSslProvider(SslProvider.JDK)
               .build());
     }
     return parameters;
   }
 
-  /** For short questions to the other nodes, which are asked again rather than waited for. */
+  /**
+   * Returns the properties for status probes to peers, which time out quickly and are then
+   * repeated.
+   */
   static RaftProperties questionProperties(MetaConfig config) {
     RaftProperties properties = properties(config);
     RaftClientConfigKeys.Rpc.setRequestTimeout(
@@ -98,36 +104,44 @@ final class RaftSettings {
   }
 
   private static void snapshots(RaftProperties properties, MetaConfig config) {
-    // Ratis ends itself after a pause; a laptop that slept has only paused.
+    // Ratis shuts down after a long JVM pause, which is also how a suspended machine appears to it.
     RaftServerConfigKeys.setCloseThreshold(properties, PAUSE_MAX);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
         properties, config.snapshotEveryEntries());
     RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, SNAPSHOTS_KEPT);
-    // The state on disk is complete at its own position; a snapshot at every stop would be a copy.
+    // The on-disk state is already complete up to its applied index, so a snapshot at shutdown
+    // would only duplicate it.
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-    // A follower that was away gets the snapshot: keeping log for it could fill the disk.
+    // A lagging follower receives the snapshot instead. Retaining the log for it could fill the
+    // disk.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(
         properties, (int) Math.min(1024, config.snapshotEveryEntries()));
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-    // The next limit is by size. With more segments in memory than this number, Ratis 3.3 can wait
-    // for itself for ever when it closes the log: it holds the lock that the eviction waits for.
+    // Limit the cache by size only. With more cached segments than this count, Ratis 3.3 can
+    // deadlock when closing the log, because it holds the lock that eviction waits for.
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 10_000);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("32MB"));
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("4MB"));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf("2MB"));
   }
 
-  /** Alone, a node elects itself as soon as it looks: waiting for others is time lost. */
+  /**
+   * Configures a single node, which elects itself almost immediately because it has no peers to
+   * wait for.
+   */
   private static void single(RaftProperties properties) {
     RaftConfigKeys.Rpc.setType(properties, new SingleNodeRpc());
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(10));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(20));
   }
 
-  /** A leader is missed after a second: longer than a garbage collection or a slow disk. */
+  /**
+   * Configures a replicated group. The election timeout of one second outlasts a GC pause or a slow
+   * disk write.
+   */
   private static void replicated(RaftProperties properties, MetaConfig config) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(1000));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(2000));
@@ -135,10 +149,12 @@ final class RaftSettings {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(900));
     RaftClientConfigKeys.Rpc.setRequestTimeout(
         properties, millis(Math.min(3000, config.writeTimeoutMillis())));
-    // Otherwise a follower of Ratis 3.3 confirms entries that it does not have: when the leader
-    // sends some again, with later ones, while the first are being written, it drops the later.
+    // Otherwise a Ratis 3.3 follower acknowledges entries that it does not have: if the leader
+    // resends entries that are still being written together with later ones, the follower drops the
+    // later ones.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // In one stream with the entries: a heartbeat that overtakes them is taken for a gap.
+    // Send heartbeats on the same stream as entries. A heartbeat that overtakes entries would be
+    // treated as a gap.
     GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
     String logHost = config.logHost();
     GrpcConfigKeys.Server.setHost(properties, logHost == null ? config.self().host() : logHost);

@@ -3,13 +3,13 @@ package dev.weir.meta.raft;
 import java.util.List;
 
 /**
- * Where a node of the meta group stands.
+ * The Raft status of one meta node.
  *
- * @param nodeId its own id
- * @param leaderId empty while there is no leader
- * @param peerIds every member, itself included
- * @param appliedIndex last log entry that it has applied
- * @param term Raft's count of elections
+ * @param nodeId this node's ID
+ * @param leaderId the leader's ID; empty while there is no leader
+ * @param peerIds the IDs of all members, including this node
+ * @param appliedIndex index of the last applied log entry
+ * @param term the current Raft term
  */
 public record RaftStatus(
     String nodeId, String leaderId, List<String> peerIds, long appliedIndex, long term) {}

@@ -25,11 +25,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a transaction to the leader: in process when that is this node, by the group's own
- * protocol when it is not. Repeats through changes of leader until the timeout. Once an attempt may
- * have reached a log, giving up means that nobody knows; until then it means that nothing happened.
- * In process a thread that is interrupted still waits for the outcome: what was sent is not undone
- * by it, and whoever was cancelled wants to know.
+ * Submits transactions to the leader: in process if this node leads, and over the Raft protocol
+ * otherwise. Retries across leader changes until the timeout.
+ *
+ * <p>Once an attempt may have reached a log, a timeout means that the outcome is unknown; before
+ * that, it means that the write had no effect. An interrupted thread still waits for an in-process
+ * outcome, because the interrupt does not undo the write and the caller needs to know whether it
+ * committed.
  */
 final class RaftWriter {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -42,7 +44,9 @@ final class RaftWriter {
   private final AtomicLong calls = new AtomicLong();
 
   /**
-   * @param group the way to another leader; null when this node is alone
+   * Creates the writer.
+   *
+   * @param group client for a remote leader; null for a single node
    */
   RaftWriter(
       RaftServer server,
@@ -62,9 +66,9 @@ final class RaftWriter {
           ErrorCode.BAD_REQUEST,
           "the change has "
               + bytes.length
-              + " bytes, at most "
+              + " bytes, but the limit is "
               + RaftSettings.TRANSACTION_BYTES_MAX
-              + " can be made at once",
+              + " bytes",
           "Split it into several changes.");
     }
     Message message = Message.valueOf(ByteString.copyFrom(bytes));
@@ -84,7 +88,10 @@ final class RaftWriter {
     throw failure(maybeLogged);
   }
 
-  /** A thread that is interrupted does not park: it would try again without any pause. */
+  /**
+   * Sleeps between attempts. The interrupt flag is cleared meanwhile, because an interrupted thread
+   * does not park and would spin.
+   */
   private static void pause() {
     boolean interrupted = Thread.interrupted();
     LockSupport.parkNanos(PAUSE_NANOS);
@@ -97,15 +104,18 @@ final class RaftWriter {
     return maybeLogged
         ? new WeirException(
             ErrorCode.COMMIT_STATE_UNKNOWN,
-            "the meta group did not confirm the change in time; it may have been made",
-            "Read what you changed before you try again.")
+            "the meta group did not confirm the change in time; it may have been applied",
+            "Check whether the change was applied before you retry.")
         : new WeirException(
             ErrorCode.UNAVAILABLE,
-            "the meta group has no leader that takes changes",
-            "Try again in a moment; check that a majority of the meta nodes is running.");
+            "the meta group has no leader that accepts changes",
+            "Try again shortly, and check that a majority of the meta nodes is running.");
   }
 
-  /** What came of one attempt: an outcome, or whether it may have reached a log, or no room. */
+  /**
+   * The result of one attempt: an outcome, or else whether it may have been logged or was rejected
+   * for lack of disk space.
+   */
   private record Attempt(@Nullable Outcome outcome, boolean maybeLogged, boolean noRoom) {
     static final Attempt REFUSED = new Attempt(null, false, false);
     static final Attempt LOST = new Attempt(null, true, false);
@@ -120,7 +130,7 @@ final class RaftWriter {
       RaftClient remote = group == null ? null : group.find();
       return remote == null ? Attempt.REFUSED : outcomeOf(remote.io().send(message));
     } catch (StateMachineException refused) {
-      // How the client of the group tells what an answer in process has in it.
+      // The remote client throws this exception, whereas an in-process reply contains it.
       return Attempt.NO_ROOM;
     } catch (IOException | ExecutionException | TimeoutException e) {
       return Attempt.LOST;
@@ -138,7 +148,7 @@ final class RaftWriter {
             .setMessage(message)
             .setType(RaftClientRequest.writeRequestType())
             .build();
-    // Ratis stops the whole log when the thread that hands it a change is interrupted.
+    // Clear the interrupt flag: Ratis stops the whole log if the submitting thread is interrupted.
     boolean interrupted = Thread.interrupted();
     try {
       CompletableFuture<RaftClientReply> reply = server.submitClientRequestAsync(request);

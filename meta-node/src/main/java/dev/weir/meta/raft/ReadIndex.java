@@ -7,21 +7,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Up to which log entry a read must have been applied so that it sees every write that was
- * acknowledged before the question (read index, section 6.4 of Ongaro's dissertation "Consensus:
- * Bridging Theory and Practice"). Pure.
+ * Computes the read index: the log entry that must be applied for a read to see every write
+ * acknowledged before the read began (section 6.4 of Ongaro's dissertation "Consensus: Bridging
+ * Theory and Practice").
  *
- * <p>When a majority is in the term of a node that leads, no leader of a later term had been
- * elected when the first of them was asked: it would have needed one of that majority. So whatever
- * had been acknowledged by then, that leader has applied. While members change, a majority is one
- * of those before and one of those after the change.
+ * <p>If a majority reports the leader's term, no leader of a later term had been elected when the
+ * first of them was polled, because it would have needed a vote from that majority. The leader has
+ * therefore applied every write acknowledged by then. During a membership change, a majority of
+ * both the old and the new members is required.
  */
 final class ReadIndex {
   private ReadIndex() {}
 
   /**
-   * @param reports by the id of the node, all given after the question
-   * @return empty while the reports do not prove anything
+   * Returns the read index.
+   *
+   * @param reports reports by node ID, all produced after the read began
+   * @return empty if the reports do not confirm a leader
    */
   static OptionalLong of(Map<String, NodeReport> reports) {
     Optional<NodeReport> leader = leader(reports);
@@ -30,7 +32,7 @@ final class ReadIndex {
         : OptionalLong.empty();
   }
 
-  /** The report of the node that is proven to lead. */
+  /** Returns the report of the leader that a majority confirms. */
   static Optional<NodeReport> leader(Map<String, NodeReport> reports) {
     return reports.values().stream()
         .filter(NodeReport::getLeads)

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets reads that come at once share a question to the group: at most one round is under way, and
- * whoever comes meanwhile shares the one after it, which begins later than they did. Thread-safe.
+ * Batches the read index requests of concurrent reads. At most one round is in progress, and reads
+ * that arrive meanwhile share the next round, which starts after they did. Thread-safe.
  */
 final class ReadRounds {
   private final Supplier<OptionalLong> round;
@@ -15,13 +15,15 @@ final class ReadRounds {
   private boolean running;
 
   /**
-   * @param round asks the group; ends in bounded time
+   * Creates the batcher.
+   *
+   * @param round polls the group; must finish in bounded time
    */
   ReadRounds(Supplier<OptionalLong> round) {
     this.round = round;
   }
 
-  /** What a round found that begins after this call. */
+  /** Returns the result of a round that starts after this call. */
   synchronized CompletableFuture<OptionalLong> join() {
     if (next == null) {
       next = new CompletableFuture<>();
@@ -41,7 +43,7 @@ final class ReadRounds {
     }
   }
 
-  /** A round that fails is a failure of those who asked, and no end of the rounds. */
+  /** Runs one round. A failure is passed to the waiting reads and does not stop later rounds. */
   private void answer(CompletableFuture<OptionalLong> asked) {
     try {
       asked.complete(round.get());

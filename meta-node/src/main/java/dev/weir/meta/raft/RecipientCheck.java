@@ -12,13 +12,14 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Refuses Raft requests that are addressed to another member. A pod that lost its disk returns at
- * its old address with a new id, and Ratis 3.3 does not check the recipient. The new node would
- * follow the leader in place of the lost member. When the group then removes that member, the
- * heartbeats stop; the node starts an election, finds that it is no member, and shuts down for
- * good.
+ * Rejects Raft requests that are addressed to another member.
  *
- * @param self id of this node
+ * <p>A pod that lost its disk returns at its old address with a new ID, and Ratis 3.3 does not
+ * check the recipient. The new node would follow the leader in place of the lost member. When the
+ * group then removes that member, the heartbeats stop; the node starts an election, finds that it
+ * is not a member, and shuts down permanently.
+ *
+ * @param self ID of this node
  */
 record RecipientCheck(String self) implements ServerInterceptor {
   @Override

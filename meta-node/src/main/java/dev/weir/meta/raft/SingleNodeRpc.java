@@ -25,8 +25,9 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The transport of a group of one: none. A laptop's log has no port that another user of the
- * machine could write to, and no network stack to start. Ratis makes it by its class name.
+ * A no-op Raft transport for a single-member group. In standalone mode the log thus has no port
+ * that another local user could write to, and no network stack to start. Ratis instantiates it by
+ * class name.
  */
 public final class SingleNodeRpc implements RpcType {
 
@@ -41,10 +42,9 @@ public final class SingleNodeRpc implements RpcType {
   }
 
   private static IOException noPeers() {
-    return new IOException("a meta group of one has no peers to call");
+    return new IOException("a single-member meta group has no peers to call");
   }
 
-  /** Makes the transport. */
   private static final class Factory implements ServerFactory, ClientFactory {
     @Override
     public RpcType getRpcType() {
@@ -58,11 +58,12 @@ public final class SingleNodeRpc implements RpcType {
 
     @Override
     public RaftClientRpc newRaftClientRpc(ClientId clientId, RaftProperties properties) {
-      throw new UnsupportedOperationException("a meta group of one is called in process");
+      throw new UnsupportedOperationException(
+          "a single-member meta group accepts only in-process calls");
     }
   }
 
-  /** Has nobody to talk to: every call is a defect. */
+  /** A server transport without peers. Any remote call indicates a bug. */
   private static final class Server implements RaftServerRpc {
     @Override
     public RpcType getRpcType() {

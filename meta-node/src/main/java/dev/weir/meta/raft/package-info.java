@@ -1,4 +1,4 @@
-/** The replicated log: one Ratis group that applies transactions to the state. */
+/** The replicated log: one Apache Ratis group that applies transactions to the state. */
 @NullMarked
 package dev.weir.meta.raft;
 

@@ -5,14 +5,13 @@ import org.apache.iceberg.rest.RESTResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response before it is written as JSON.
+ * An Iceberg REST response before it is serialized as JSON.
  *
- * @param status HTTP status
- * @param body null when there is none
- * @param headers further headers
+ * @param status the HTTP status
+ * @param body null if there is none
+ * @param headers additional headers
  */
 record Answer(int status, @Nullable RESTResponse body, Map<String, String> headers) {
-  /** 204. */
   static final Answer NOTHING = new Answer(204, null, Map.of());
 
   static Answer ok(RESTResponse body) {

@@ -14,19 +14,19 @@ import org.apache.iceberg.rest.requests.RenameTableRequest;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
 
 /**
- * A change that a client made through Iceberg REST, in the terms of the audit log.
+ * A change that a client made through the Iceberg REST catalog, as the audit log records it.
  *
  * @param action such as {@code create table}
  * @param object such as {@code Table default.orders}
  */
 public record CatalogChange(String action, String object) {
-  /** The name of the request property in which the endpoint leaves the changes of a request. */
+  /** Name of the request property in which the endpoint stores the request's changes. */
   public static final String PROPERTY = "weir.catalog.changes";
 
   /** The action of a commit that only adds or removes snapshots. */
   public static final String WRITE = "write table";
 
-  /** The changes of a call that has succeeded. */
+  /** Returns the changes made by a successful call. */
   static List<CatalogChange> of(Route route, RestCall call) {
     return switch (route) {
       case CREATE_NAMESPACE ->

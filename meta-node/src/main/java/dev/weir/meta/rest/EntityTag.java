@@ -10,8 +10,8 @@ import org.apache.iceberg.rest.RESTCatalogProperties.SnapshotMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of a table's representation: its metadata file never changes, so its location and
- * what was asked of it are enough. Pure.
+ * Computes the ETag of a load-table response. Metadata files are immutable, so the file's location
+ * and the snapshot mode identify the response.
  */
 final class EntityTag {
   private static final int BYTES = 16;
@@ -27,11 +27,11 @@ final class EntityTag {
                       .getBytes(StandardCharsets.UTF_8));
       return "W/\"" + HexFormat.of().formatHex(digest, 0, BYTES) + "\"";
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 
-  /** Whether {@code If-None-Match} names the tag. */
+  /** Returns whether an {@code If-None-Match} header contains the tag. */
   static boolean matches(@Nullable String ifNoneMatch, String etag) {
     return ifNoneMatch != null
         && Arrays.stream(ifNoneMatch.split(",", -1)).map(String::strip).anyMatch(etag::equals);
