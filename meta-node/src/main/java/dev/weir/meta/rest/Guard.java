@@ -17,11 +17,11 @@ import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.NoSuchViewException;
 
 /**
- * What one caller may do through Iceberg REST. What it may not know of is answered as if it were
- * not there. Whoever loads a table reads its files whole, so a caller whose policy hides rows or
- * values may not load it, and is sent to SQL. Pure.
+ * Authorizes one caller's Iceberg REST requests. Objects that are not visible to the caller are
+ * reported as nonexistent. A client that loads a table reads its files directly, so a caller with
+ * row filters or column masks may not load it and must use SQL.
  *
- * @param subject the caller with its grants
+ * @param subject the caller and its grants
  */
 record Guard(Subject subject) {
 
@@ -57,7 +57,7 @@ record Guard(Subject subject) {
     }
   }
 
-  /** For what hands out the location of files. */
+  /** Requires unrestricted read access, for operations that reveal file locations. */
   void requireWhole(TableIdentifier table) {
     requireSeen(table);
     Policy policy = subject.policy(nameOf(table));
@@ -85,12 +85,12 @@ record Guard(Subject subject) {
   private void require(Privilege privilege, List<String> object) {
     if (!subject.may(privilege, object)) {
       throw new ForbiddenException(
-          "%s has no privilege %s on %s",
+          "%s lacks the privilege %s on %s",
           subject.principal().getName(), privilege, String.join(".", object));
     }
   }
 
-  /** A commit needs the privilege for each thing that it does. */
+  /** Requires the privilege for each update in a commit. */
   void requireUpdates(TableIdentifier table, List<MetadataUpdate> updates) {
     requireWhole(table);
     for (Privilege privilege : privilegesFor(updates)) {

@@ -22,8 +22,8 @@ import org.apache.iceberg.exceptions.ValidationException;
 import org.apache.iceberg.rest.responses.ErrorResponse;
 
 /**
- * Failures as the Iceberg REST specification writes them: a status, the name of the exception that
- * the client raises, a message. Never a stack trace. Pure.
+ * Converts failures to Iceberg REST error responses: a status, the name of the exception for the
+ * client to raise, and a message. Stack traces are never included.
  */
 final class IcebergErrors {
   private static final Map<Class<? extends RuntimeException>, Integer> STATUS = statuses();
@@ -51,7 +51,7 @@ final class IcebergErrors {
     return statuses;
   }
 
-  /** Whether the failure is a defect, to be logged with its cause. */
+  /** Returns whether the failure is an internal error, which should be logged with its cause. */
   static boolean isDefect(RuntimeException failure) {
     return of(failure).code() == 500 && !(failure instanceof CommitStateUnknownException);
   }
@@ -75,7 +75,8 @@ final class IcebergErrors {
     if (StorageFailures.isUnavailable(failure)) {
       return of(StorageFailures.toWeirException(StorageFailures.CATALOG_ACCESS, failure));
     }
-    return body(500, "InternalServerError", "The catalog failed; its log has the details");
+    return body(
+        500, "InternalServerError", "Internal catalog error; see the meta node's log for details");
   }
 
   private static ErrorResponse of(WeirException failure) {

@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Iceberg REST catalog: finds the route, checks the caller's rights, answers. The tenant is the
- * caller's, so paths carry no prefix. A repeated request with the same {@code Idempotency-Key} is
- * answered from the log, also by another node after a change of leader. Thread-safe; calls block.
+ * Routes, authorizes and serves Iceberg REST catalog requests. The tenant is the caller's, so paths
+ * have no prefix. A repeated request with the same {@code Idempotency-Key} is recognized from the
+ * log and not applied again, even on another node after a leader change. Thread-safe; calls block.
  */
 public final class IcebergRestRouter {
-  /** What every path begins with. */
+  /** Prefix of all request paths. */
   private static final String VERSION = "v1/";
 
   private static final Logger LOG = LoggerFactory.getLogger(IcebergRestRouter.class);
@@ -54,9 +54,11 @@ public final class IcebergRestRouter {
   private final Function<String, CatalogContext> tenants;
 
   /**
-   * @param log tells which requests have been committed
-   * @param directory tells what callers may do
-   * @param tenants gives the catalog of a tenant
+   * Creates the router.
+   *
+   * @param log records which requests have been committed
+   * @param directory provides the callers' privileges
+   * @param tenants returns the catalog context of a tenant
    */
   public IcebergRestRouter(
       MetaLog log, AccessDirectory directory, Function<String, CatalogContext> tenants) {
@@ -65,7 +67,7 @@ public final class IcebergRestRouter {
     this.tenants = tenants;
   }
 
-  /** Never throws: failures are responses too. */
+  /** Handles a request. Never throws: failures are returned as error responses. */
   public RestResponse handle(RestRequest request) {
     try {
       List<CatalogChange> changes = new ArrayList<>();
@@ -74,7 +76,8 @@ public final class IcebergRestRouter {
       return new RestResponse(answer.status(), answer.headers(), body, changes);
     } catch (RuntimeException e) {
       if (IcebergErrors.isDefect(e)) {
-        LOG.error("iceberg rest failed method={} path={}", request.method(), request.path(), e);
+        LOG.error(
+            "Iceberg REST request failed method={} path={}", request.method(), request.path(), e);
       }
       ErrorResponse error = IcebergErrors.of(e);
       return StorageFailures.isUnavailable(e)
@@ -83,7 +86,10 @@ public final class IcebergRestRouter {
     }
   }
 
-  /** A failure that was found before a request could be made of it: no caller, a body too large. */
+  /**
+   * Returns an error response for a request that is rejected before routing, such as one that is
+   * unauthenticated or too large.
+   */
   public static RestResponse failure(int status, String type, String message) {
     return failure(
         ErrorResponse.builder().responseCode(status).withType(type).withMessage(message).build());
@@ -127,7 +133,7 @@ public final class IcebergRestRouter {
     String warehouse = request.query().get("warehouse");
     if (warehouse != null && !warehouse.isEmpty() && !warehouse.equals(request.caller().tenant())) {
       throw new BadRequestException(
-          "There is no warehouse %s: leave it out, or use %s",
+          "Warehouse %s does not exist: omit the parameter, or use %s",
           warehouse, request.caller().tenant());
     }
     return ConfigResponse.builder()
@@ -156,7 +162,7 @@ public final class IcebergRestRouter {
     }
     if (!committed.equals(id.fingerprint())) {
       throw new UnprocessableEntityException(
-          "The Idempotency-Key was used before, for another request");
+          "The Idempotency-Key was already used for a different request");
     }
     return replay.apply(call);
   }
@@ -166,7 +172,7 @@ public final class IcebergRestRouter {
     try {
       return found == null ? null : Request.parseFrom(found.value()).getFingerprint();
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a request record is damaged", e);
+      throw new IllegalStateException("a request record is corrupt", e);
     }
   }
 }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import org.apache.iceberg.exceptions.BadRequestException;
 import org.apache.iceberg.rest.RESTSerializers;
 
-/** Iceberg's requests and responses as JSON. Thread-safe. */
+/** Serializes and deserializes Iceberg REST messages. Thread-safe. */
 final class Json {
   private static final ObjectMapper MAPPER = mapper();
 
@@ -26,8 +26,10 @@ final class Json {
   }
 
   /**
-   * @throws BadRequestException when the body cannot be read as {@code type}
-   * @throws IllegalArgumentException when it can, and says what cannot be
+   * Parses a request body.
+   *
+   * @throws BadRequestException if the body cannot be parsed as {@code type}
+   * @throws IllegalArgumentException if it can be parsed but contains invalid values
    */
   static <T> T read(byte[] body, Class<T> type) {
     try {

@@ -15,7 +15,7 @@ import org.apache.iceberg.rest.requests.UpdateNamespacePropertiesRequest;
 import org.apache.iceberg.rest.responses.ListNamespacesResponse;
 import org.apache.iceberg.rest.responses.UpdateNamespacePropertiesResponse;
 
-/** {@code /v1/namespaces} and what is directly below it. */
+/** Handles the Iceberg REST routes for namespaces. */
 final class NamespaceRoutes {
   private NamespaceRoutes() {}
 
@@ -67,7 +67,10 @@ final class NamespaceRoutes {
     return Answer.NOTHING;
   }
 
-  /** Not by the handler of Iceberg, which sets and removes in two steps. */
+  /**
+   * Updates namespace properties atomically. Iceberg's own handler is not used, because it sets and
+   * removes in two steps.
+   */
   static Answer update(RestCall call) {
     UpdateNamespacePropertiesRequest request = call.body(UpdateNamespacePropertiesRequest.class);
     request.validate();
@@ -84,7 +87,7 @@ final class NamespaceRoutes {
             .build());
   }
 
-  /** What a request that has been answered before is answered again. */
+  /** Returns the response to a repeated update request that was already committed. */
   static Answer replayedUpdate(RestCall call) {
     UpdateNamespacePropertiesRequest request = call.body(UpdateNamespacePropertiesRequest.class);
     return Answer.ok(
@@ -94,7 +97,7 @@ final class NamespaceRoutes {
             .build());
   }
 
-  /** As {@link #replayedUpdate}. */
+  /** Returns the response to a repeated create request that was already committed. */
   static Answer replayedCreate(RestCall call) {
     CreateNamespaceRequest request = call.body(CreateNamespaceRequest.class);
     return Answer.ok(CatalogHandlers.loadNamespace(call.catalog(), request.namespace()));

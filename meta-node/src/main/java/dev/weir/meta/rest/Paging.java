@@ -5,17 +5,19 @@ import java.util.Map;
 import org.apache.iceberg.exceptions.BadRequestException;
 
 /**
- * Which page of a list was asked for. A client that sends no {@code pageToken} does not know pages
- * and is given the whole list. Pure.
+ * The pagination parameters of a list request. A client that sends neither {@code pageToken} nor
+ * {@code pageSize} does not support pagination and receives the whole list.
  *
- * @param token empty: the first page
- * @param size names of the page
- * @param whole every page in one answer
+ * @param token the page token; empty for the first page
+ * @param size the page size
+ * @param whole whether to return all pages in one response
  */
 record Paging(String token, int size, boolean whole) {
 
   /**
-   * @throws BadRequestException when {@code pageSize} is not a positive number
+   * Parses the pagination parameters.
+   *
+   * @throws BadRequestException if {@code pageSize} is not a positive number
    */
   static Paging of(Map<String, String> query) {
     String token = query.get("pageToken");
@@ -32,7 +34,7 @@ record Paging(String token, int size, boolean whole) {
         return Math.min(parsed, CatalogListing.PAGE_MAX);
       }
     } catch (NumberFormatException expected) {
-      // Told below, as a number that is not positive.
+      // Reported below, like a number that is not positive.
     }
     throw new BadRequestException("pageSize must be a positive number, not %s", size);
   }

@@ -15,12 +15,12 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.rest.RESTUtil;
 
 /**
- * One request on its way: the segments of its path, the tenant's catalog, and what the caller may.
+ * The context of one Iceberg REST request.
  *
- * @param request as it came
- * @param segments of the path behind {@code v1/}, still encoded
- * @param context of the tenant, for this request
- * @param guard of the caller
+ * @param request the original request
+ * @param segments the path segments after {@code v1/}, still percent-encoded
+ * @param context the tenant's catalog context for this request
+ * @param guard authorizes the caller
  */
 record RestCall(RestRequest request, List<String> segments, CatalogContext context, Guard guard) {
   private static final String LEVEL_SEPARATOR = "%1F";
@@ -41,12 +41,12 @@ record RestCall(RestRequest request, List<String> segments, CatalogContext conte
     return new TableCommitter(context);
   }
 
-  /** The namespace in {@code namespaces/{namespace}/…}. */
+  /** Returns the namespace in {@code namespaces/{namespace}/…}. */
   Namespace namespace() {
     return RESTUtil.decodeNamespace(segments.get(1), LEVEL_SEPARATOR);
   }
 
-  /** The relation in {@code namespaces/{namespace}/tables/{table}}. */
+  /** Returns the table or view in {@code namespaces/{namespace}/tables/{table}}. */
   TableIdentifier relation() {
     return TableIdentifier.of(namespace(), RESTUtil.decodeString(segments.get(3)));
   }
@@ -55,13 +55,16 @@ record RestCall(RestRequest request, List<String> segments, CatalogContext conte
     return Json.read(request.body(), type);
   }
 
-  /** The same request tells itself from another by what it asks for. */
+  /**
+   * Returns a hash of the method, path and body, which distinguishes a retry from a different
+   * request.
+   */
   static ByteString fingerprint(RestRequest request) {
     MessageDigest digest;
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
     digest.update(
         (request.method() + " " + request.path() + "\n").getBytes(StandardCharsets.UTF_8));

@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to the Iceberg REST catalog.
  *
- * @param method HTTP method in capitals
- * @param path behind {@code /iceberg/}, percent-encoded as it came, {@code v1/namespaces/a%1Fb}
- * @param query parameters, decoded
- * @param headers by lower-case name
- * @param body empty when there is none
- * @param caller who asks
+ * @param method the HTTP method in upper case
+ * @param path the path after {@code /iceberg/}, still percent-encoded, such as {@code
+ *     v1/namespaces/a%1Fb}
+ * @param query the decoded query parameters
+ * @param headers the headers by lowercase name
+ * @param body empty if there is none
+ * @param caller the authenticated caller
  */
 public record RestRequest(
     String method,
@@ -24,7 +25,7 @@ public record RestRequest(
     byte[] body,
     Caller caller) {
 
-  /** Lower-cases the names of the headers. */
+  /** Converts the header names to lower case. */
   public RestRequest {
     query = Map.copyOf(query);
     headers =

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the Iceberg REST catalog answers.
+ * A response of the Iceberg REST catalog.
  *
- * @param status HTTP status
- * @param headers without the content type, which is JSON when there is a body
- * @param body empty when there is none
- * @param changes made by the request, for the audit log
+ * @param status the HTTP status
+ * @param headers the headers except the content type, which is JSON if there is a body
+ * @param body empty if there is none
+ * @param changes the changes that the request made, for the audit log
  */
 public record RestResponse(
     int status, Map<String, String> headers, byte[] body, List<CatalogChange> changes) {}

@@ -10,7 +10,7 @@ import org.apache.iceberg.rest.requests.RegisterTableRequest;
 import org.apache.iceberg.rest.requests.RegisterViewRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of the Iceberg REST specification that are served, below {@code /v1/}. */
+/** The supported routes of the Iceberg REST specification, relative to {@code /v1/}. */
 enum Route {
   LIST_NAMESPACES(Endpoint.V1_LIST_NAMESPACES, NamespaceRoutes::list),
   CREATE_NAMESPACE(
@@ -92,12 +92,15 @@ enum Route {
     return handler.apply(call);
   }
 
-  /** How a request that has been committed is answered when it is repeated; null: it only reads. */
+  /**
+   * Returns the handler for a repeated request that was already committed, or null for read-only
+   * routes.
+   */
   @Nullable Function<RestCall, Answer> replay() {
     return replay;
   }
 
-  /** The route of a request, or null. */
+  /** Returns the route that matches a request, or null. */
   static @Nullable Route of(String method, List<String> segments) {
     for (Route route : values()) {
       if (route.endpoint.httpMethod().equals(method) && route.matches(segments)) {

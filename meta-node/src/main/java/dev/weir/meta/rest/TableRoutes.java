@@ -25,7 +25,7 @@ import org.apache.iceberg.rest.responses.ListTablesResponse;
 import org.apache.iceberg.rest.responses.LoadTableResponse;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /v1/namespaces/{namespace}/tables} and the routes that change tables. */
+/** Handles the Iceberg REST routes for tables. */
 final class TableRoutes {
   private TableRoutes() {}
 
@@ -59,7 +59,10 @@ final class TableRoutes {
         : tagged(CatalogHandlers.createTable(call.catalog(), namespace, request));
   }
 
-  /** A location of one's choice could be another table's folder. */
+  /**
+   * Allows only administrators to choose an arbitrary location, because it could be another table's
+   * directory.
+   */
   private static void requireOwnLocation(
       RestCall call, TableIdentifier table, @Nullable String location) {
     if (location != null && !location.startsWith(call.context().folderOf(table) + "-")) {
@@ -85,7 +88,7 @@ final class TableRoutes {
     try {
       return SnapshotMode.valueOf(mode.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw new BadRequestException(e, "snapshots must be all or refs, not %s", mode);
+      throw new BadRequestException(e, "the snapshots parameter must be all or refs, not %s", mode);
     }
   }
 
@@ -116,7 +119,10 @@ final class TableRoutes {
     return Answer.NOTHING;
   }
 
-  /** For administrators only: the file that is named could be of any table. */
+  /**
+   * Registers a table. Restricted to administrators, because the metadata file could belong to any
+   * table.
+   */
   static Answer register(RestCall call) {
     RegisterTableRequest request = call.body(RegisterTableRequest.class);
     call.guard().requireAdmin("register a table");
@@ -157,14 +163,19 @@ final class TableRoutes {
     }
   }
 
-  /** Scans are accounted by whoever runs them; the report is only checked. */
+  /**
+   * Validates and discards a metrics report. Scans are accounted for by the engine that runs them.
+   */
   static Answer report(RestCall call) {
     call.body(ReportMetricsRequest.class).validate();
     call.guard().requireSeen(call.relation());
     return Answer.NOTHING;
   }
 
-  /** What a create, commit or register that has been answered before is answered again. */
+  /**
+   * Returns the response to a repeated create, commit or register request that was already
+   * committed.
+   */
   static Answer replayed(RestCall call, TableIdentifier table) {
     call.guard().requireWhole(table);
     return tagged(CatalogHandlers.loadTable(call.catalog(), table, SnapshotMode.ALL));

@@ -8,7 +8,7 @@ import org.apache.iceberg.rest.requests.RegisterViewRequest;
 import org.apache.iceberg.rest.requests.RenameTableRequest;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
 
-/** {@code /v1/namespaces/{namespace}/views} and the routes that change views. */
+/** Handles the Iceberg REST routes for views. */
 final class ViewRoutes {
   private ViewRoutes() {}
 
@@ -66,7 +66,7 @@ final class ViewRoutes {
     return Answer.ok(CatalogHandlers.registerView(call.catalog(), call.namespace(), request));
   }
 
-  /** What a create or replace that has been answered before is answered again. */
+  /** Returns the response to a repeated create or replace request that was already committed. */
   static Answer replayed(RestCall call, TableIdentifier view) {
     call.guard().requireViewSeen(view);
     return Answer.ok(CatalogHandlers.loadView(call.catalog(), view));

@@ -1,4 +1,4 @@
-/** The Iceberg REST catalog without a web framework: requests in, responses out. */
+/** The Iceberg REST catalog, implemented independently of any web framework. */
 @NullMarked
 package dev.weir.meta.rest;
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /iceberg}: hands each request, as it came, to the router. */
+/** The JAX-RS resource for {@code /iceberg}. It passes every request to the router unchanged. */
 @Path("/iceberg")
 public class IcebergRestResource {
   private static final String ROOT = "/iceberg/";
@@ -30,34 +30,29 @@ public class IcebergRestResource {
 
   private final IcebergRestRouter router;
 
-  /** Over the node's router. */
   @Inject
   public IcebergRestResource(IcebergRestRouter router) {
     this.router = router;
   }
 
-  /** Any GET. */
   @GET
   @Path("/{path: .*}")
   public Response get(@Context ContainerRequestContext request) {
     return handle(request, NO_BODY);
   }
 
-  /** Any HEAD. */
   @HEAD
   @Path("/{path: .*}")
   public Response head(@Context ContainerRequestContext request) {
     return handle(request, NO_BODY);
   }
 
-  /** Any DELETE. */
   @DELETE
   @Path("/{path: .*}")
   public Response delete(@Context ContainerRequestContext request) {
     return handle(request, NO_BODY);
   }
 
-  /** Any POST. */
   @POST
   @Path("/{path: .*}")
   public Response post(@Context ContainerRequestContext request, byte @Nullable [] body) {
@@ -68,7 +63,7 @@ public class IcebergRestResource {
     if (!(request.getProperty(CALLER) instanceof Caller caller)) {
       return respond(
           IcebergRestRouter.failure(
-              401, "NotAuthorizedException", "No token, or one that is unknown or expired"));
+              401, "NotAuthorizedException", "The token is missing, unknown or expired"));
     }
     RestResponse response =
         router.handle(

@@ -1,4 +1,4 @@
-/** The doors of a meta node inside Quarkus. */
+/** The Quarkus HTTP endpoints of a meta node. */
 @NullMarked
 package dev.weir.meta.server;
 

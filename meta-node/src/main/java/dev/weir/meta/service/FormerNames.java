@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The names of dropped users and roles, from which the next holder of a name gets its id. */
+/** Tracks the names of dropped users and roles, so that a reused name gets a new ID. */
 final class FormerNames {
   private static final int NAMES_MAX = 1_000_000;
 
   private FormerNames() {}
 
-  /** The generation of the next holder of the name with this key. */
+  /** Returns the generation for the next user or role with the name that {@code key} identifies. */
   static int nextGeneration(StateView view, byte[] key) {
     Versioned<byte[]> former = view.find(key);
     return former == null
@@ -24,7 +24,7 @@ final class FormerNames {
         : Records.parse(former.value(), FormerNameRecord.parser()).getGeneration() + 1;
   }
 
-  /** The next generation of every name below the prefix. */
+  /** Returns the next generation of every name under the prefix. */
   static Map<String, Integer> list(StateView view, byte[] prefix) {
     Map<String, Integer> generations = new TreeMap<>();
     for (StateView.Entry entry : view.scan(prefix, new byte[0], NAMES_MAX)) {
@@ -35,14 +35,14 @@ final class FormerNames {
     return generations;
   }
 
-  /** The record of a name whose holder is dropped. */
+  /** Returns the record to store for a dropped user or role. */
   static FormerNameRecord record(int generation) {
     return FormerNameRecord.newBuilder().setGeneration(generation).build();
   }
 
   /**
-   * Records the members that leave a role without being users. A report must not mistake their
-   * addresses for external ones, which receive the rows of its author.
+   * Records removed role members that are not users. Otherwise a report would treat their addresses
+   * as external recipients, which receive the rows of the report's author.
    */
   static void addRemovedMembers(
       StateView view,

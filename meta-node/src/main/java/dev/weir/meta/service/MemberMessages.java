@@ -10,7 +10,7 @@ import dev.weir.meta.raft.RaftStatus;
 import java.util.List;
 import java.util.Set;
 
-/** Reads and writes messages about the group. Pure. */
+/** Converts between gRPC messages and the Raft group's membership and status. */
 final class MemberMessages {
   private static final Set<Integer> SIZES = Set.of(1, 3, 5);
   private static final int PORT_MAX = 65_535;
@@ -19,15 +19,17 @@ final class MemberMessages {
   private MemberMessages() {}
 
   /**
+   * Validates and returns the requested members.
+   *
    * @throws WeirException BAD_REQUEST
    */
   static List<MetaConfig.Peer> members(ChangeMembersRequest request) {
     List<Member> members = request.getMembersList();
     if (!SIZES.contains(members.size())) {
-      throw refused("a meta group has 1, 3 or 5 members, not " + members.size());
+      throw refused("a meta group must have 1, 3 or 5 members, not " + members.size());
     }
     if (members.stream().map(Member::getId).distinct().count() != members.size()) {
-      throw refused("two members have the same id");
+      throw refused("two members have the same ID");
     }
     return members.stream().map(MemberMessages::member).toList();
   }
@@ -37,14 +39,14 @@ final class MemberMessages {
         || member.getHost().isEmpty()
         || member.getPort() < 1
         || member.getPort() > PORT_MAX) {
-      throw refused("member '" + member.getId() + "' needs an id, a host and a port");
+      throw refused("member '" + member.getId() + "' needs an ID, a host and a port");
     }
     return new MetaConfig.Peer(member.getId(), member.getHost(), member.getPort());
   }
 
   private static WeirException refused(String what) {
     return new WeirException(
-        ErrorCode.BAD_REQUEST, what, "Name every member that the group is to have.");
+        ErrorCode.BAD_REQUEST, what, "List the complete target membership of the group.");
   }
 
   static long timeoutMillis(ChangeMembersRequest request) {

@@ -47,8 +47,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * MetaService over the node. It trusts its callers: gateways and web servers have authenticated
- * whom they speak for. Thread-safe; calls block.
+ * The gRPC implementation of MetaService. It trusts its callers: gateways and web servers have
+ * already authenticated the users that they act for. Thread-safe; calls block.
  */
 public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(MetaServiceEndpoint.class);
@@ -63,7 +63,6 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private final SettingsStore settings;
   private final MetaGroup group;
 
-  /** Over the parts that do the work. */
   public MetaServiceEndpoint(
       AccessDirectory directory,
       Resolver resolver,
@@ -92,11 +91,13 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       out.onError(MetaErrors.toStatus(e));
       return;
     } catch (RuntimeException e) {
-      LOG.error("meta service failed", e);
+      LOG.error("meta service call failed", e);
       out.onError(
           MetaErrors.toStatus(
               new WeirException(
-                  ErrorCode.INTERNAL, "the meta service failed", "Its log has the details.")));
+                  ErrorCode.INTERNAL,
+                  "internal error in the meta service",
+                  "See the meta node's log for details.")));
       return;
     }
     out.onNext(response);

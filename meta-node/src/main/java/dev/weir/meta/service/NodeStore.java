@@ -23,21 +23,21 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The compute nodes that live. A renewal is one log entry, which takes those with it whose leases
- * have ended; that a lease ends needs none. Thread-safe.
+ * Stores the leases of compute nodes. Each renewal is one log entry, which also deletes expired
+ * leases; expiry itself needs no log entry. Thread-safe.
  */
 public final class NodeStore {
-  /** Nodes of all clusters together. */
+  /** Maximum number of nodes across all clusters. */
   static final int NODES_MAX = 10_000;
 
   private static final int DRAINED_MAX = 1_000;
   private static final int TTL_MILLIS_MAX = 60_000;
   private static final int PORT_MAX = 65_535;
 
-  /** Nodes that go with one renewal, so that no log entry grows large. */
+  /** Maximum number of expired leases deleted per renewal, which keeps log entries small. */
   private static final int SWEPT_MAX = 100;
 
-  /** The group of nodes belongs to no tenant. */
+  /** Compute nodes belong to no tenant. */
   private static final String NO_TENANT = "";
 
   private static final byte[] FROM_FIRST = {};
@@ -45,14 +45,14 @@ public final class NodeStore {
   private final MetaLog log;
   private final Clock clock;
 
-  /** Over the log; {@code clock} tells when leases end. */
+  /** Creates the store. {@code clock} determines lease expiry. */
   public NodeStore(MetaLog log, Clock clock) {
     this.log = log;
     this.clock = clock;
   }
 
   /**
-   * Renews the lease of a node, or ends it.
+   * Renews a node's lease, or releases it if the TTL is 0.
    *
    * @throws WeirException BAD_REQUEST
    */
@@ -73,7 +73,7 @@ public final class NodeStore {
     ConditionalWrite write = ConditionalWrite.of(NO_TENANT).put(key, record);
     for (StateView.Entry entry : ended) {
       if (!Arrays.equals(entry.key(), key)) {
-        // Only as it was seen: it may have come back meanwhile.
+        // Delete the lease only if it is unchanged: the node may have renewed it meanwhile.
         write
             .requireUnchanged(entry.key(), entry.value().changedAt(), NodeStore::back)
             .delete(entry.key());
@@ -95,7 +95,7 @@ public final class NodeStore {
     if (all.size() >= NODES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "there are " + NODES_MAX + " compute nodes already",
+          "the limit of " + NODES_MAX + " compute nodes is reached",
           "Run fewer, larger nodes.");
     }
     return all;
@@ -126,14 +126,15 @@ public final class NodeStore {
   }
 
   private static WeirException back() {
-    return new WeirException(ErrorCode.COMMIT_CONFLICT, "a node has come back");
+    return new WeirException(
+        ErrorCode.COMMIT_CONFLICT, "an expired node renewed its lease concurrently");
   }
 
   private static long ttlMillis(RenewNodeRequest request) {
     long millis = Integer.toUnsignedLong(request.getTtlMillis());
     if (millis > TTL_MILLIS_MAX) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "a lease ends after " + TTL_MILLIS_MAX + " ms at most");
+          ErrorCode.BAD_REQUEST, "the lease TTL must be at most " + TTL_MILLIS_MAX + " ms");
     }
     return millis;
   }
@@ -142,7 +143,7 @@ public final class NodeStore {
     int port = node.getPort();
     if (port < 1 || port > PORT_MAX) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST, "node '" + node.getId() + "' has no port that can be reached");
+          ErrorCode.BAD_REQUEST, "node '" + node.getId() + "' has no valid port");
     }
     return ComputeNodeRecord.newBuilder()
         .setId(node.getId())
@@ -157,7 +158,8 @@ public final class NodeStore {
   }
 
   /**
-   * Says which nodes of a cluster are to take no new queries; the others may again.
+   * Sets the nodes of a cluster that are draining and accept no new queries. All other nodes stop
+   * draining.
    *
    * @throws WeirException BAD_REQUEST
    */
@@ -166,7 +168,7 @@ public final class NodeStore {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "at most " + DRAINED_MAX + " nodes of a cluster can drain at once, not " + ids.size(),
-          "Let some of them go first.");
+          "Wait until some of the draining nodes have stopped.");
     }
     byte[] key = Keys.drain(Names.check("cluster", cluster));
     Map<String, Long> before = log.read(view -> drained(view, key));
@@ -193,7 +195,7 @@ public final class NodeStore {
 
   private record Listing(List<StateView.Entry> entries, Map<String, Long> drained) {}
 
-  /** The nodes of a cluster that live, by id. */
+  /** Lists a cluster's nodes that hold a valid lease, sorted by ID. */
   public List<ComputeNode> list(String cluster) {
     byte[] prefix = Keys.computeNodes(Names.check("cluster", cluster));
     Listing listing =

@@ -7,11 +7,11 @@ import dev.weir.meta.state.Versioned;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A concurrent write changed a record between reading and replacing it. */
+/** Thrown when a concurrent write changed a record between reading and replacing it. */
 final class Overtaken extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Each failed attempt means that another write succeeded. */
+  /** The limit can be high, because each failed attempt means that another write succeeded. */
   private static final int ATTEMPTS_MAX = 200;
 
   Overtaken() {
@@ -19,10 +19,10 @@ final class Overtaken extends RuntimeException {
   }
 
   /**
-   * Repeats a read-modify-write until it is not overtaken.
+   * Retries a read-modify-write until it succeeds without a conflict.
    *
-   * @param subject names the record in the error
-   * @throws WeirException COMMIT_CONFLICT
+   * @param subject names the record in the error message
+   * @throws WeirException COMMIT_CONFLICT if all attempts conflict
    */
   static <T> T retry(String subject, Supplier<T> attempt) {
     for (int i = 0; i < ATTEMPTS_MAX; i++) {
@@ -38,7 +38,10 @@ final class Overtaken extends RuntimeException {
         "Try again.");
   }
 
-  /** Makes the write fail unless the key is still as it was read; null: absent. */
+  /**
+   * Makes the write fail if the key has changed since it was read. {@code read} is null if the key
+   * was absent.
+   */
   static ConditionalWrite unlessUnchanged(
       ConditionalWrite write, byte[] key, @Nullable Versioned<byte[]> read) {
     return read == null

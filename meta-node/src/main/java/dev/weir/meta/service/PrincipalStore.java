@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Users; each change is one log entry. Thread-safe. */
+/** Stores users. Each change is one log entry. Thread-safe. */
 public final class PrincipalStore {
   private static final int PRINCIPALS_MAX = 100_000;
   private static final String BUILT_IN_ADMIN = "admin";
@@ -31,9 +31,9 @@ public final class PrincipalStore {
   }
 
   /**
-   * Creates the principal or, unless it must be new, replaces its display name and admin flag.
+   * Creates a principal, or updates the display name and admin flag of an existing one.
    *
-   * @throws WeirException ALREADY_EXISTS
+   * @throws WeirException ALREADY_EXISTS if {@code onlyNew} is set and the principal exists
    */
   public Principal put(Principal principal, boolean onlyNew) {
     String tenant = principal.getTenant();
@@ -54,7 +54,7 @@ public final class PrincipalStore {
     if (found != null && onlyNew) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "there is a principal '" + principal.getName() + "' already",
+          "principal '" + principal.getName() + "' already exists",
           "Choose another name.");
     }
     ConditionalWrite write =
@@ -76,7 +76,7 @@ public final class PrincipalStore {
     return write.put(key, record.build());
   }
 
-  /** Membership is written in one place, the role. */
+  /** Rejects a change to the principal's roles. Membership is stored only in the role. */
   private void requireRolesUnchanged(Principal principal) {
     if (principal.getRolesCount() == 0) {
       return;
@@ -93,12 +93,12 @@ public final class PrincipalStore {
     if (!known.equals(principal.getRolesList())) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the roles of a principal cannot be set with it",
-          "Name the principal as a member of the roles.");
+          "roles cannot be changed by updating a principal",
+          "Add the principal as a member of each role instead.");
     }
   }
 
-  /** Deletes the principal with its tokens, and takes it out of its roles. */
+  /** Deletes a principal, revokes its tokens and removes it from its roles. */
   public void delete(String tenant, String name) {
     byte[] key = Keys.principal(tenant, name);
     ConditionalWrite write =
@@ -109,7 +109,7 @@ public final class PrincipalStore {
               if (access == null || found == null) {
                 throw noPrincipal(tenant, name);
               }
-              // No token may be made, nor role joined, between this look and the deletion.
+              // Fail if any token is created or role is joined between this read and the deletion.
               ConditionalWrite deletion =
                   ConditionalWrite.of(tenant)
                       .changesAccess()
@@ -141,7 +141,7 @@ public final class PrincipalStore {
     }
   }
 
-  /** The user or guest principal of that name. */
+  /** Returns the user or guest principal with this name. */
   public Optional<Principal> find(String tenant, String name) {
     try {
       return Optional.of(directory.subject(tenant, name).principal());
@@ -153,12 +153,12 @@ public final class PrincipalStore {
     }
   }
 
-  /** The names of dropped users and of removed role members. */
+  /** Returns the names of dropped users and of removed role members. */
   public Set<String> listFormerNames(String tenant) {
     return log.read(view -> FormerNames.list(view, Keys.formerUsers(tenant))).keySet();
   }
 
-  /** All principals, by name. */
+  /** Lists all principals, sorted by name. */
   public List<Principal> list(String tenant) {
     return log.read(
         view ->
@@ -170,16 +170,19 @@ public final class PrincipalStore {
 
   static WeirException conflict() {
     return new WeirException(
-        ErrorCode.COMMIT_CONFLICT, "somebody else changed it at the same time", "Try again.");
+        ErrorCode.COMMIT_CONFLICT,
+        "users, roles or tokens were changed concurrently",
+        "Try again.");
   }
 
   static WeirException noTenant(String tenant) {
-    return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "there is no tenant '" + tenant + "'");
+    return new WeirException(
+        ErrorCode.RESOURCE_NOT_FOUND, "tenant '" + tenant + "' does not exist");
   }
 
   static WeirException noPrincipal(String tenant, String name) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
-        "there is no principal '" + name + "' in tenant '" + tenant + "'");
+        "principal '" + name + "' does not exist in tenant '" + tenant + "'");
   }
 }

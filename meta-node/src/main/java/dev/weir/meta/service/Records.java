@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import dev.weir.meta.state.StateView;
 
-/** Stored records as messages. Pure. */
+/** Parses stored records as Protobuf messages. */
 final class Records {
   private Records() {}
 
@@ -16,7 +16,7 @@ final class Records {
     try {
       return parser.parseFrom(value);
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a record of the meta state is damaged", e);
+      throw new IllegalStateException("a record of the meta state is corrupt", e);
     }
   }
 }

@@ -26,12 +26,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What names mean to a principal, all read at one position of the log. Thread-safe. */
+/**
+ * Resolves table and view names to their snapshots and a principal's policies, all in one
+ * consistent read. Thread-safe.
+ */
 public final class Resolver {
-  /** Names of one request. */
+  /** Maximum number of names per request. */
   public static final int NAMES_MAX = 1_000;
 
-  /** Relations of one list. */
+  /** Maximum number of relations per listing. */
   public static final int RELATIONS_MAX = 100_000;
 
   private static final byte[] FROM_FIRST = {};
@@ -39,20 +42,19 @@ public final class Resolver {
   private final MetaLog log;
   private final AccessDirectory directory;
 
-  /** Over the log, with the rights that the directory tells. */
   public Resolver(MetaLog log, AccessDirectory directory) {
     this.log = log;
     this.directory = directory;
   }
 
-  /** Pins each name. */
+  /** Resolves each name to its current metadata and the principal's policy. */
   public ResolveResponse resolve(ResolveRequest request) {
     if (request.getNamesCount() > NAMES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a statement may name "
+          "a statement may reference at most "
               + NAMES_MAX
-              + " relations, this one names "
+              + " tables and views, but this one references "
               + request.getNamesCount());
     }
     return log.read(
@@ -78,7 +80,10 @@ public final class Resolver {
         : relation(name, found.value(), policy);
   }
 
-  /** Of a name that means nothing, only whether it may be created is told. */
+  /**
+   * Returns the policy for a name that is missing or invisible. It reveals only whether the
+   * principal may create it.
+   */
   private static Policy creating(Policy policy) {
     return policy.getPrivilegesList().contains(Privilege.CREATE)
         ? PolicySum.ofPrivileges(Set.of(Privilege.CREATE))
@@ -99,7 +104,7 @@ public final class Resolver {
     return relation.build();
   }
 
-  /** Lists what the principal may read, and the namespaces that it may know of. */
+  /** Lists the relations that the principal may read and the namespaces that are visible to it. */
   public ListRelationsResponse list(ListRelationsRequest request) {
     List<String> namespace = request.getNamespaceList();
     return log.read(

@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * What is added to a role and taken from it, whatever the role is when it happens. Pure.
+ * An incremental change to a role's members and privileges, which can be applied to any version of
+ * the role.
  *
- * @param request that was checked
+ * @param request the validated request
  */
 record RoleChange(ChangeRoleRequest request) {
 
   /**
+   * Validates a request.
+   *
    * @throws WeirException BAD_REQUEST for a malformed object, member or privilege
    */
   static RoleChange of(ChangeRoleRequest request) {
@@ -41,8 +44,8 @@ record RoleChange(ChangeRoleRequest request) {
     if (privileges.isEmpty() || !known) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the grant on " + object + " names no privilege, or one that is unknown",
-          "Name SELECT, INSERT, …");
+          "the grant on " + object + " has no privileges or an unknown privilege",
+          "Specify at least one valid privilege, such as SELECT or INSERT.");
     }
   }
 
@@ -69,7 +72,10 @@ record RoleChange(ChangeRoleRequest request) {
     grants.removeIf(grant -> grant.getPrivilegesCount() == 0);
   }
 
-  /** Filters and masks limit SELECT, so they have no meaning without it. */
+  /**
+   * Removes privileges from a grant. Row filters and masks restrict SELECT, so they are removed
+   * with it.
+   */
   private static GrantRecord without(GrantRecord grant, List<Integer> gone) {
     List<Integer> left =
         grant.getPrivilegesList().stream().filter(number -> !gone.contains(number)).toList();

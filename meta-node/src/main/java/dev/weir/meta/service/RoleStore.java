@@ -26,18 +26,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Roles with their members and grants; each change is one log entry. Thread-safe. */
+/** Stores roles with their members and grants. Each change is one log entry. Thread-safe. */
 public final class RoleStore {
   private static final byte[] FROM_FIRST = {};
 
   private final MetaLog log;
 
-  /** Over the log. */
   public RoleStore(MetaLog log) {
     this.log = log;
   }
 
-  /** Creates the role or replaces it whole. A member that does not exist yet joins when it does. */
+  /**
+   * Creates or fully replaces a role. A member that is not a user yet gains the role when the user
+   * is created.
+   */
   public Role put(Role role) {
     RoleRecord wanted = record(role);
     return write(
@@ -47,7 +49,7 @@ public final class RoleStore {
   }
 
   /**
-   * Creates the role.
+   * Creates a role.
    *
    * @throws WeirException ALREADY_EXISTS
    */
@@ -60,7 +62,7 @@ public final class RoleStore {
           if (before != null) {
             throw new WeirException(
                 ErrorCode.ALREADY_EXISTS,
-                "there is a role '" + role.getName() + "' already",
+                "role '" + role.getName() + "' already exists",
                 "Choose another name.");
           }
           return wanted;
@@ -96,7 +98,7 @@ public final class RoleStore {
     return record.build();
   }
 
-  /** A client that reads a role and puts it back must not turn its grants into grants on names. */
+  /** Keeps grants bound to their objects when a client reads a role and writes it back. */
   private static RoleRecord keepBindings(RoleRecord before, RoleRecord wanted) {
     Set<String> bound =
         before.getGrantsList().stream()
@@ -111,7 +113,10 @@ public final class RoleStore {
   }
 
   /**
-   * @param update computes the new record from the stored one, which is null if there is none
+   * Updates a role, retrying on conflicts.
+   *
+   * @param update computes the new record from the stored one, which is null if the role does not
+   *     exist
    */
   private Role write(
       String tenant, String name, Function<@Nullable RoleRecord, RoleRecord> update) {
@@ -153,7 +158,7 @@ public final class RoleStore {
   private record Replacement(@Nullable RoleRecord before, RoleRecord after) {}
 
   private static WeirException noRole(String name) {
-    return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "there is no role '" + name + "'");
+    return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "role '" + name + "' does not exist");
   }
 
   private static GrantRecord checked(Grant grant) {
@@ -164,11 +169,11 @@ public final class RoleStore {
     if (hides && !privileges.contains(Privilege.SELECT)) {
       throw invalid(
           grant,
-          "has a row filter or column masks, and no SELECT that they could limit",
-          "Add SELECT, or leave them out.");
+          "has a row filter or column masks but no SELECT privilege",
+          "Add SELECT, or remove the row filter and column masks.");
     }
     if (grant.getColumnMasksMap().values().stream().anyMatch(String::isBlank)) {
-      throw invalid(grant, "has an empty column mask", "Write NULL to hide a value.");
+      throw invalid(grant, "has an empty column mask", "Use NULL as the mask to hide a value.");
     }
     return GrantRecord.newBuilder()
         .setObject(grant.getObject())
@@ -184,7 +189,6 @@ public final class RoleStore {
         ErrorCode.BAD_REQUEST, "the grant on " + grant.getObject() + " " + what, hint);
   }
 
-  /** Deletes the role. */
   public void delete(String tenant, String name) {
     byte[] key = Keys.role(tenant, name);
     var unused =
@@ -212,7 +216,7 @@ public final class RoleStore {
                     .commit(log));
   }
 
-  /** By the name of a dropped role, the id that the next role of that name gets. */
+  /** Returns the ID that each dropped role's name gets if it is reused. */
   public Map<String, String> listNextIds(String tenant) {
     Map<String, String> ids = new HashMap<>();
     log.read(view -> FormerNames.list(view, Keys.formerRoles(tenant)))
@@ -220,7 +224,7 @@ public final class RoleStore {
     return ids;
   }
 
-  /** All roles, by name. */
+  /** Lists all roles, sorted by name. */
   public List<Role> list(String tenant) {
     List<StateView.Entry> entries =
         log.read(view -> view.scan(Keys.roles(tenant), FROM_FIRST, AccessDirectory.ROLES_MAX));

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which seat a compute node has among those of its cluster. Gateways place queries by seats, so
- * that a node which comes for one that has gone gets its tables, and the others keep theirs. Pure.
+ * Assigns each compute node a slot number within its cluster. Gateways route queries by slot, so a
+ * replacement node takes over its predecessor's tables and the other nodes keep theirs.
  */
 final class Seats {
   private static final Comparator<ComputeNodeRecord> BY_COMING =
@@ -18,10 +18,10 @@ final class Seats {
   private Seats() {}
 
   /**
-   * The seat from now on, 1 or more.
+   * Returns the node's slot, starting at 1.
    *
-   * @param node with the seat that it has; 0: none
-   * @param others of its cluster whose leases have not ended
+   * @param node the node, with its current slot or 0 if it has none
+   * @param others the other nodes of its cluster that hold a valid lease
    */
   static int of(ComputeNodeRecord node, Collection<ComputeNodeRecord> others, long now) {
     Set<Integer> taken = new HashSet<>();
@@ -30,7 +30,7 @@ final class Seats {
       if (isGone(other, now) && other.getRenewedMillis() < node.getSinceMillis()) {
         left.add(other.getSeat());
       } else if (other.getSeat() != node.getSeat() || BY_COMING.compare(other, node) < 0) {
-        // Two that came at once may have the same seat: the later one leaves it.
+        // Two nodes that joined concurrently may have the same slot. The later one gives it up.
         taken.add(other.getSeat());
       }
     }
@@ -38,7 +38,8 @@ final class Seats {
     if (seat == 0 || taken.contains(seat)) {
       return lowest(taken);
     }
-    // One that died shortly before this one came is what this one came for.
+    // A node that died shortly before this one joined is the node that it replaces, so take over
+    // that slot.
     return left.stream().filter(one -> one < seat && !taken.contains(one)).findFirst().orElse(seat);
   }
 
@@ -50,7 +51,10 @@ final class Seats {
     return seat;
   }
 
-  /** Nodes renew their leases several times before those end. */
+  /**
+   * Returns whether half of a node's lease has passed without a renewal. Healthy nodes renew
+   * several times per lease.
+   */
   private static boolean isGone(ComputeNodeRecord node, long now) {
     return now > node.getRenewedMillis() + (node.getExpiresMillis() - node.getRenewedMillis()) / 2;
   }

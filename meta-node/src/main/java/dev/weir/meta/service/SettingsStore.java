@@ -25,7 +25,7 @@ public final class SettingsStore {
     this.log = log;
   }
 
-  /** The stored settings; the empty message if there are none. */
+  /** Returns the stored settings, or the empty message if there are none. */
   public WarehouseSettings load() {
     Versioned<byte[]> stored = log.read(view -> view.find(Keys.warehouseSettings()));
     return stored == null
@@ -60,7 +60,7 @@ public final class SettingsStore {
       if (cluster.getQueueMax() < 1 || cluster.getConcurrentQueriesMax() < 1) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
-            "the limits of cluster " + name + " admit no query",
+            "the limits of cluster " + name + " do not allow any query to run",
             "Set queueMax and concurrentQueriesMax to at least 1.");
       }
     }

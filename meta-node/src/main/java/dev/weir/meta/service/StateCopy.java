@@ -18,19 +18,21 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The state of a group as bytes that another group can begin with: who may do what, and where each
- * table is. What belongs to the group itself stays behind: its nodes and the requests that it
- * remembers. Stateless.
+ * Serializes a group's state, including access control and table pointers, so that a new group can
+ * start from it. Group-specific state, such as compute node leases and request IDs, is left out.
+ * Stateless.
  */
 public final class StateCopy {
   private static final int PAGE = 1_000;
 
-  /** One more change fits into a transaction of this size, however large it is. */
+  /**
+   * Target size of a restore transaction. It leaves room for one more mutation of any valid size.
+   */
   private static final int TRANSACTION_BYTES = 64 * 1024;
 
   private StateCopy() {}
 
-  /** Everything at the view's position. */
+  /** Serializes the state at the view's log position. */
   public static byte[] of(StateView state) {
     ByteArrayOutputStream copy = new ByteArrayOutputStream();
     byte[] after = {};
@@ -55,14 +57,14 @@ public final class StateCopy {
           .build()
           .writeDelimitedTo(copy);
     } catch (IOException e) {
-      throw new IllegalStateException(e); // memory takes everything
+      throw new IllegalStateException(e); // Writing to memory cannot fail.
     }
   }
 
   /**
-   * Writes a copy into the log of a new group. Cut off, it can be done again.
+   * Writes a backup into the log of a new group. An interrupted restore can be repeated.
    *
-   * @throws WeirException DATA_FOLDER_UNUSABLE when a later version made the copy
+   * @throws WeirException DATA_FOLDER_UNUSABLE if a later release created the backup
    */
   public static void restore(MetaLog log, InputStream copy) throws IOException {
     Transaction.Builder next = Transaction.newBuilder();
@@ -98,7 +100,7 @@ public final class StateCopy {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           "the catalog in the backup was written by a later release",
-          "Restore it with the release that made it, or a later one.");
+          "Restore it with the release that created it, or a later one.");
     }
   }
 }

@@ -21,18 +21,18 @@ public final class TenantStore {
   private final MetaLog log;
   private final Clock clock;
 
-  /** Over the log; {@code clock} dates the first token. */
+  /** Creates the store. {@code clock} provides the creation time of the first token. */
   public TenantStore(MetaLog log, Clock clock) {
     this.log = log;
     this.clock = clock;
   }
 
   /**
-   * Creates the tenant with its administrator, first token and first namespace, as one log entry,
-   * unless it is there. A token that is given for a tenant that is there is not looked at: it may
+   * Creates a tenant with its administrator, first token and first namespace in one log entry,
+   * unless the tenant exists. For an existing tenant the given token is ignored, because it may
    * have been revoked since.
    *
-   * @return the administrator's token when the tenant was created by this call; empty otherwise
+   * @return the administrator's token if this call created the tenant; otherwise empty
    */
   public Optional<String> create(Bootstrap tenant) {
     byte[] key = Keys.tenant(Names.check("tenant", tenant.tenant()));
@@ -70,6 +70,6 @@ public final class TenantStore {
   }
 
   private static WeirException exists() {
-    return new WeirException(ErrorCode.ALREADY_EXISTS, "the tenant is there already");
+    return new WeirException(ErrorCode.ALREADY_EXISTS, "the tenant already exists");
   }
 }
