@@ -2,22 +2,28 @@ package dev.weir.queue;
 
 import java.util.concurrent.TimeUnit;
 
-/** Wakes who waits for work. A ring between looking and waiting is not lost. Thread-safe. */
+/**
+ * Wakes threads that wait for work. A signal that arrives between checking for work and waiting is
+ * not lost. Thread-safe.
+ */
 public final class Bell {
   private long rings;
 
-  /** How often it has rung. */
+  /**
+   * Returns the number of signals so far. Read it before checking for work and pass it to {@link
+   * #await}.
+   */
   public synchronized long rings() {
     return rings;
   }
 
-  /** Wakes everybody. */
+  /** Wakes all waiting threads. */
   public synchronized void ring() {
     rings++;
     notifyAll();
   }
 
-  /** Returns when it has rung more often than {@code heard}, or after so long. */
+  /** Waits until the signal count differs from {@code heard}, or the timeout expires. */
   public synchronized void await(long heard, long nanos) throws InterruptedException {
     long end = System.nanoTime() + nanos;
     long left = nanos;

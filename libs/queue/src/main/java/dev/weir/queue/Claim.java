@@ -1,20 +1,20 @@
 package dev.weir.queue;
 
 /**
- * A job that a worker has for itself, as long as it renews the claim.
+ * A worker's exclusive claim on a job, valid as long as the worker renews it.
  *
- * @param job as it was when it was claimed
- * @param lease names the claim; another one of the same job has another name
+ * @param job the job at the time it was claimed
+ * @param lease unique ID of this claim; a later claim on the same job has a different ID
  */
 public record Claim(Job job, String lease) {
 
-  /** What a worker learns when it renews a claim. */
+  /** The result of renewing a claim. */
   public enum Standing {
-    /** Go on. */
+    /** The claim is still valid; continue working. */
     HELD,
-    /** Somebody wants the job cancelled: stop, and end it. */
+    /** Cancellation was requested; stop working and end the job. */
     STOPPING,
-    /** The claim was not renewed in time: stop; another worker has the job. */
+    /** The claim expired and another worker may have the job; stop working. */
     LOST
   }
 }

@@ -3,21 +3,21 @@ package dev.weir.queue;
 import java.util.Optional;
 
 /**
- * What the processes of a warehouse share: jobs, locks and messages. Every implementation passes
+ * The jobs, locks and messages that the processes of a warehouse share. Every implementation passes
  * {@code CoordinationContractTest}. Thread-safe.
  */
 public interface Coordination extends AutoCloseable {
 
-  /** Work for workers. */
+  /** Returns the job queue. */
   JobQueue jobs();
 
-  /** Who does what only one may do. */
+  /** Returns the distributed locks. */
   Locks locks();
 
-  /** Messages to whoever listens now. */
+  /** Returns the publish-subscribe topics. */
   Topics topics();
 
-  /** The server that carries them beside the metadata DB; none when that does. */
+  /** Returns the status of the external backend, or empty if the metadata DB is the backend. */
   default Optional<Carrier> carrier() {
     return Optional.empty();
   }
@@ -26,14 +26,14 @@ public interface Coordination extends AutoCloseable {
   void close();
 
   /**
-   * How a server is that others look after.
+   * The status of an external coordination backend.
    *
-   * @param name for people
-   * @param answers whether it does what it is for
-   * @param detail in plain words; also what is wrong with one that answers
+   * @param name the display name
+   * @param answers whether the backend is operational
+   * @param detail a human-readable status, including any warnings about an operational backend
    */
   record Carrier(String name, boolean answers, String detail) {
-    /** The one there is. */
+    /** The name of the only external backend. */
     public static final String REDIS = "Redis";
   }
 }

@@ -6,29 +6,29 @@ import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as it is at one moment.
+ * A snapshot of a job.
  *
- * @param id unique, sortable by time; begins with {@link #ID_PREFIX}
- * @param tenant whose it is
+ * @param id unique and sortable by time; starts with {@link #ID_PREFIX}
+ * @param tenant the owning tenant
  * @param principalId the user for whom it was submitted; see {@link Ids}
- * @param kind tells which worker can do it
- * @param subject what it is about, for people
- * @param priority higher ones start first
- * @param state where it is
- * @param attempt how often it has been begun
- * @param attemptsMax how often it may be
- * @param arguments JSON
- * @param progress how far it is
- * @param result JSON; null before it has succeeded, and when it has none
- * @param error why it failed, or the last attempt did; null when none has
- * @param errorAccess the permissions behind the error; null if no worker of this version reported
- *     it
- * @param worker that does it, or did it last; null before the first attempt
- * @param stopping somebody wants it cancelled, and the worker has not ended it yet
- * @param createdEpochMillis when it was asked for
- * @param dueEpochMillis it starts no earlier
- * @param startedEpochMillis when the last attempt began; null before the first
- * @param endedEpochMillis null until its state is final
+ * @param kind selects the handler that runs it
+ * @param subject a description for display
+ * @param priority jobs with higher values start first
+ * @param state the lifecycle state
+ * @param attempt number of attempts started so far
+ * @param attemptsMax maximum number of attempts
+ * @param arguments the payload as JSON
+ * @param progress the last reported progress
+ * @param result the result as JSON; null until the job succeeds, or if it has no result
+ * @param error the failure of the job or its last attempt; null if there is none
+ * @param errorAccess the permissions with which the error was produced; null unless a worker of
+ *     this version reported it
+ * @param worker the current or last worker; null before the first attempt
+ * @param stopping whether cancellation was requested and the worker has not ended the job yet
+ * @param createdEpochMillis submission time
+ * @param dueEpochMillis earliest start time
+ * @param startedEpochMillis start of the last attempt; null before the first
+ * @param endedEpochMillis end time; null until the state is final
  */
 public record Job(
     String id,
@@ -52,10 +52,10 @@ public record Job(
     @Nullable Long startedEpochMillis,
     @Nullable Long endedEpochMillis) {
 
-  /** Tells the ids of jobs from those of queries. */
+  /** Distinguishes job IDs from query IDs. */
   public static final String ID_PREFIX = "job-";
 
-  /** The name of its user. */
+  /** Returns the name of the job's user. */
   public String principal() {
     return Ids.name(principalId);
   }

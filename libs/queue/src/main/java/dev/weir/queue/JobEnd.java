@@ -4,47 +4,50 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
-/** How a worker ends an attempt at a job. */
+/** The outcome with which a worker ends a job attempt. */
 public sealed interface JobEnd {
 
   /**
-   * It is done.
+   * The job succeeded.
    *
-   * @param result JSON; null: none
+   * @param result the result as JSON; may be null
    */
   record Succeeded(@Nullable String result) implements JobEnd {}
 
   /**
-   * It failed.
+   * The attempt failed.
    *
-   * @param error why
-   * @param again another attempt may succeed; it is made later, while there are any left
-   * @param access the permissions behind the error
+   * @param error the failure
+   * @param again whether a retry may succeed; the job is then retried later if attempts remain
+   * @param access the permissions with which the error was produced
    */
   record Failed(ErrorBody.Detail error, boolean again, OutputAccess access) implements JobEnd {
-    /** A failure whose text contains no data. */
+    /** Creates a failure whose message contains no table data. */
     public Failed(ErrorBody.Detail error, boolean again) {
       this(error, again, OutputAccess.PUBLIC);
     }
   }
 
   /**
-   * It failed, and its handler has a retry policy of its own: the attempt does not count.
+   * The attempt failed and does not count, because the handler has its own retry policy.
    *
    * @param error shown while the job waits
-   * @param delayMillis until it runs again, from its checkpoint
-   * @param access the permissions behind the error
+   * @param delayMillis delay until the job resumes from its checkpoint
+   * @param access the permissions with which the error was produced
    */
   record Deferred(ErrorBody.Detail error, long delayMillis, OutputAccess access) implements JobEnd {
-    /** A failure whose text contains no data. */
+    /** Creates a deferral whose message contains no table data. */
     public Deferred(ErrorBody.Detail error, long delayMillis) {
       this(error, delayMillis, OutputAccess.PUBLIC);
     }
   }
 
-  /** Somebody wanted it cancelled, and it is. */
+  /** The worker stopped the job because cancellation was requested. */
   record Cancelled() implements JobEnd {}
 
-  /** The worker stops: another one begins it anew at once, and this attempt does not count. */
+  /**
+   * The worker is shutting down. Another worker restarts the job immediately, and this attempt does
+   * not count.
+   */
   record Released() implements JobEnd {}
 }

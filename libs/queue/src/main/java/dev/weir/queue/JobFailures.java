@@ -10,53 +10,54 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
-/** Failures of jobs as they are stored, and the one that no worker is there to tell. Pure. */
+/** Serializes job failures for storage, and builds the failure for a job whose worker was lost. */
 public final class JobFailures {
-  // A newer version may say more about a failure.
+  // Ignores unknown fields, which a newer version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private JobFailures() {}
 
-  /** A failure as JSON: the fields of the error, and {@code access}. */
+  /** Serializes a failure as JSON, with the fields of the error plus {@code access}. */
   public static String write(ErrorBody.Detail failure, @Nullable OutputAccess access) {
     return JSON.<ObjectNode>valueToTree(failure).set("access", JSON.valueToTree(access)).toString();
   }
 
-  /** The permissions behind a failure that {@link #write} made; null if it has none. */
+  /** Returns the permissions stored by {@link #write}, or null if there are none. */
   public static @Nullable OutputAccess readAccess(@Nullable String json) {
     try {
       return json == null
           ? null
           : JSON.treeToValue(JSON.readTree(json).get("access"), OutputAccess.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored failure is not JSON", e);
+      throw new IllegalStateException("a stored job failure is not valid JSON", e);
     }
   }
 
-  /** What {@link #write} made; null of null. */
+  /** Deserializes the error stored by {@link #write}. Returns null for null. */
   public static ErrorBody.@Nullable Detail read(@Nullable String json) {
     try {
       return json == null ? null : JSON.readValue(json, ErrorBody.Detail.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored failure is not JSON", e);
+      throw new IllegalStateException("a stored job failure is not valid JSON", e);
     }
   }
 
-  /** Why a job ends whose last attempt lost its worker. */
+  /** Returns the error for a job whose worker was lost during the last attempt. */
   public static ErrorBody.Detail lostWorker(Job job) {
     return ErrorBody.of(
             new WeirException(
                 ErrorCode.UNAVAILABLE,
                 "The worker "
                     + job.worker()
-                    + " was lost while it did the job, at attempt "
+                    + " was lost while running the job, at attempt "
                     + job.attempt()
                     + " of "
                     + job.attemptsMax()
-                    + ". How much of it was done is not known.",
-                "Look at the worker's log and at what the job was to change; then ./weir jobs retry "
+                    + ". The job may have been partly completed.",
+                "Check the worker's log and the data that the job changes, then restart"
+                    + " it with ./weir jobs retry "
                     + job.id()
-                    + " begins it again."),
+                    + "."),
             null)
         .error();
   }

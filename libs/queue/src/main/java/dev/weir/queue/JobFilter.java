@@ -3,12 +3,12 @@ package dev.weir.queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which jobs are wanted.
+ * Selects the jobs to list.
  *
- * @param tenant whose
- * @param principal the id of a user; null: all users
- * @param state null: any
- * @param limit at most so many
+ * @param tenant the owning tenant
+ * @param principal ID of a user; null for all users
+ * @param state null for any state
+ * @param limit maximum number of jobs
  */
 public record JobFilter(
     String tenant, @Nullable String principal, @Nullable JobState state, int limit) {}

@@ -4,14 +4,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Makes ids of jobs: milliseconds, a count and chance, so that they sort by time and never meet.
+ * Generates job IDs from a timestamp, a counter and a random number, so that they are unique and
+ * sort by time.
  */
 public final class JobIds {
   private static final AtomicLong COUNT = new AtomicLong();
 
   private JobIds() {}
 
-  /** A new id. */
   public static String next() {
     return String.format(
         "%s%012x-%04x-%08x",

@@ -3,23 +3,22 @@ package dev.weir.queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a job is.
+ * The progress of a job.
  *
- * @param percent 0 to 100; -1 when nobody knows
- * @param message for people, empty when there is nothing to say; kept up to {@link #MESSAGE_MAX}
- *     characters
- * @param checkpoint what another attempt has to know of this one; null: nothing
+ * @param percent 0 to 100; -1 if unknown
+ * @param message text for display, truncated to {@link #MESSAGE_MAX} characters; may be empty
+ * @param checkpoint state from which a later attempt can resume; may be null
  */
 public record JobProgress(double percent, String message, @Nullable String checkpoint) {
-  /** What is kept of a message. */
+  /** Maximum length of a message. */
   public static final int MESSAGE_MAX = 600;
 
-  /** Cuts what is too long of the message. */
+  /** Truncates a message that is too long. */
   public JobProgress {
     message =
         message.length() <= MESSAGE_MAX ? message : message.substring(0, MESSAGE_MAX - 1) + "…";
   }
 
-  /** Of a job that was not begun. */
+  /** The progress of a job that has not started. */
   public static final JobProgress NONE = new JobProgress(-1, "", null);
 }

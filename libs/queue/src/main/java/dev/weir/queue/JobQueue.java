@@ -7,64 +7,63 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Jobs, each done at least once. A worker has a job for as long as it renews its claim; when it is
- * lost, another one begins the job anew. Jobs start by priority; those of one priority so that
- * principals who wait take turns. Thread-safe. Every call fails with UNAVAILABLE when what keeps
- * the jobs does not answer.
+ * A job queue with at-least-once execution. A worker holds a job as long as it renews its claim; if
+ * the worker is lost, another worker restarts the job. Jobs start in priority order, and
+ * round-robin across principals within a priority. Thread-safe. Every method fails with UNAVAILABLE
+ * if the job store does not respond.
  */
 public interface JobQueue {
 
   /**
-   * Takes a job. Once this returns, it is not lost.
+   * Submits a job. It is durable once this method returns.
    *
-   * @return the job; the one that there was when its key is known
-   * @throws WeirException QUEUE_FULL: nothing was kept
+   * @return the new job, or the existing job with the same key
+   * @throws WeirException QUEUE_FULL, in which case the job is not stored
    */
   Job submit(NewJob job);
 
-  /** The job of that id; none once it is forgotten. */
+  /** Returns the job with this ID, or empty if it is unknown or has expired. */
   Optional<Job> find(String id);
 
-  /** Jobs, newest first. */
+  /** Lists jobs, newest first. */
   List<Job> list(JobFilter filter);
 
   /**
-   * Asks a job to stop. One that waits is cancelled at once, one that runs by its worker. Nothing
-   * happens to one that has ended.
+   * Cancels a job. A queued job is cancelled immediately and a running job by its worker. A
+   * finished job is unaffected.
    *
-   * @return the job afterwards
+   * @return the updated job
    */
   Optional<Job> cancel(String id);
 
   /**
-   * Has a job that failed or was cancelled begun again, with all its attempts. Nothing happens to
-   * others.
+   * Requeues a failed or cancelled job and resets its attempts. Other jobs are unaffected.
    *
-   * @return the job afterwards
+   * @return the updated job
    */
   Optional<Job> retry(String id);
 
-  /** What is asked of the workers now. */
+  /** Returns the current numbers of waiting and running jobs. */
   QueueDepth depth();
 
   /**
-   * Waits for a job that this worker can do.
+   * Waits for a job and claims it.
    *
-   * @param kinds that it can
-   * @param worker its name, for people
-   * @param wait at most so long
-   * @return none when there was none
+   * @param kinds the job kinds that the worker can run
+   * @param worker the worker's display name
+   * @param wait maximum time to wait
+   * @return empty if no job became available
    */
   Optional<Claim> claim(Set<String> kinds, String worker, Duration wait)
       throws InterruptedException;
 
-  /** Keeps a claim, and tells how far the job is. To be called well within the lease. */
+  /** Renews a claim and reports the job's progress. Call it well before the lease expires. */
   Claim.Standing renew(Claim claim, JobProgress progress);
 
   /**
    * Ends an attempt.
    *
-   * @return false when the claim was lost: nothing was changed
+   * @return false if the claim was lost, in which case nothing is changed
    */
   boolean end(Claim claim, JobEnd end);
 }

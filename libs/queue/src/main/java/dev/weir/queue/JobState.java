@@ -1,17 +1,20 @@
 package dev.weir.queue;
 
-/** Where a job is. The last three are final, until somebody asks for another try. */
+/**
+ * The lifecycle state of a job. SUCCEEDED, FAILED and CANCELLED are final unless a user retries the
+ * job.
+ */
 public enum JobState {
-  /** Waits for a worker, or for its time. */
+  /** Waiting for a worker or for its due time. */
   QUEUED,
-  /** A worker does it. */
+  /** Claimed by a worker. */
   RUNNING,
   SUCCEEDED,
-  /** It failed for good: its attempts are used up, or another one would fail as well. */
+  /** Failed permanently: its attempts are exhausted, or the failure is not retryable. */
   FAILED,
   CANCELLED;
 
-  /** Whether nothing more will happen by itself. */
+  /** Returns whether the job has finished. */
   public boolean isFinal() {
     return this == SUCCEEDED || this == FAILED || this == CANCELLED;
   }

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who listens in this process. All there is where there is only one process; otherwise it is given
- * what comes from the others. Thread-safe.
+ * Delivers messages to the subscribers in this process. Used alone in a single process; otherwise
+ * the distributed implementations feed it the messages that they receive. Thread-safe.
  */
 public final class Listeners implements Topics {
   private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 
   private final Map<String, List<Consumer<String>>> byTopic = new ConcurrentHashMap<>();
 
-  /** One message after another, so that each listener has them in their order. */
+  /** Delivers one message at a time, so that every listener receives messages in order. */
   @Override
   public synchronized void publish(String topic, String message) {
     requireShort(topic, message);
@@ -28,7 +28,7 @@ public final class Listeners implements Topics {
       try {
         listener.accept(message);
       } catch (RuntimeException e) {
-        LOG.atError().addKeyValue("topic", topic).setCause(e).log("a listener failed");
+        LOG.atError().addKeyValue("topic", topic).setCause(e).log("a topic listener failed");
       }
     }
   }
@@ -46,7 +46,7 @@ public final class Listeners implements Topics {
   }
 
   /**
-   * Refuses what is longer than {@link Topics#BYTES_MAX}.
+   * Rejects a message that exceeds {@link Topics#BYTES_MAX}.
    *
    * @throws WeirException BAD_REQUEST
    */
@@ -57,8 +57,10 @@ public final class Listeners implements Topics {
     if (bytes > BYTES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "The message to " + topic + " has " + bytes + " bytes.",
-          "Send up to " + BYTES_MAX + ", or where the rest is.");
+          "The message to topic " + topic + " is too large: it has " + bytes + " bytes.",
+          "Send at most "
+              + BYTES_MAX
+              + " bytes, or store the data elsewhere and send a reference.");
     }
   }
 }

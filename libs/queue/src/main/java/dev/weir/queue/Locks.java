@@ -2,16 +2,19 @@ package dev.weir.queue;
 
 import java.util.Optional;
 
-/** Locks by name that all processes see. Thread-safe. */
+/** Named locks shared by all processes. Thread-safe. */
 public interface Locks {
 
-  /** Takes a lock; none when somebody has it. */
+  /** Acquires a lock, or returns empty if it is already held. */
   Optional<Held> tryLock(String name);
 
-  /** A lock that is held for as long as it is renewed. Closing it lets go of it. */
+  /** An acquired lock, held as long as it is renewed. Closing it releases the lock. */
   interface Held extends AutoCloseable {
 
-    /** False when it was not renewed in time, and somebody else may have it. */
+    /**
+     * Renews the lease. Returns false if it has expired, in which case another process may hold the
+     * lock.
+     */
     boolean renew();
 
     @Override

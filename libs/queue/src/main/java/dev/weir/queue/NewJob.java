@@ -3,21 +3,21 @@ package dev.weir.queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that somebody wants done.
+ * A request to enqueue a job.
  *
- * @param tenant whose it is
- * @param principal the id of the user whose rights it has, and with whose other jobs it shares the
- *     workers
- * @param kind tells which worker can do it, {@code notebook}
- * @param subject what it is about, for people, {@code Notebook default/by-hour}; kept up to {@link
- *     #SUBJECT_MAX} characters
- * @param key of two jobs of a tenant with one key there is only the first; null: none other is the
- *     same
- * @param priority higher ones start first
- * @param delayMillis it starts no earlier
- * @param attemptsMax how often it may be begun when workers are lost or it fails; 1 for what must
- *     not be done twice
- * @param arguments JSON
+ * @param tenant the owning tenant
+ * @param principal ID of the user whose privileges the job runs with, and whose share of the
+ *     workers it uses
+ * @param kind selects the handler that runs it, such as {@code notebook}
+ * @param subject a description for display, such as {@code Notebook default/by-hour}; truncated to
+ *     {@link #SUBJECT_MAX} characters
+ * @param key deduplication key: only the first of a tenant's jobs with this key is created; null
+ *     for no deduplication
+ * @param priority jobs with higher values start first
+ * @param delayMillis minimum delay before the job starts
+ * @param attemptsMax maximum number of attempts after failures or lost workers; 1 for work that
+ *     must not run twice
+ * @param arguments the payload as JSON
  */
 public record NewJob(
     String tenant,
@@ -30,35 +30,34 @@ public record NewJob(
     int attemptsMax,
     String arguments) {
 
-  /** What is kept of a subject. */
+  /** Maximum length of a subject. */
   public static final int SUBJECT_MAX = 600;
 
-  /** Cuts what is too long of the subject. */
+  /** Truncates a subject that is too long. */
   public NewJob {
     subject =
         subject.length() <= SUBJECT_MAX ? subject : subject.substring(0, SUBJECT_MAX - 1) + "…";
   }
 
-  /** Somebody waits for it. */
+  /** Priority of jobs that a user is waiting for. */
   public static final int ASKED = 10;
 
-  /** Nobody waits for it. */
+  /** Priority of jobs that start automatically, such as scheduled runs. */
   public static final int BY_ITSELF = 0;
 
-  /** What can wait for everything else. */
+  /** Priority of maintenance jobs, which run after all others. */
   public static final int UPKEEP = -10;
 
-  /** How often a job is begun when nothing else is said. */
   public static final int ATTEMPTS_DEFAULT = 3;
 
-  /** A job that somebody waits for, to be done now. */
+  /** Creates an interactive job that is due immediately. */
   public static NewJob of(
       String tenant, String principal, String kind, String subject, String arguments) {
     return new NewJob(
         tenant, principal, kind, subject, null, ASKED, 0, ATTEMPTS_DEFAULT, arguments);
   }
 
-  /** The same under a key. */
+  /** Returns a copy with a deduplication key. */
   public NewJob withKey(String replacement) {
     return new NewJob(
         tenant,
@@ -72,19 +71,16 @@ public record NewJob(
         arguments);
   }
 
-  /** The same with another priority. */
   public NewJob withPriority(int replacement) {
     return new NewJob(
         tenant, principal, kind, subject, key, replacement, delayMillis, attemptsMax, arguments);
   }
 
-  /** The same, to start no earlier than in so many milliseconds. */
   public NewJob withDelayMillis(long replacement) {
     return new NewJob(
         tenant, principal, kind, subject, key, priority, replacement, attemptsMax, arguments);
   }
 
-  /** The same with another number of attempts. */
   public NewJob withAttemptsMax(int replacement) {
     return new NewJob(
         tenant, principal, kind, subject, key, priority, delayMillis, replacement, arguments);

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What web servers and workers tell one another about the notebooks that people have open. A
- * message that is not empty is for the pages, to which every web server passes it on; an empty one
- * says that there is something new to look for. Thread-safe.
+ * Publishes events about open notebooks between web servers and workers. Every web server forwards
+ * a non-empty message to its connected browsers; an empty message signals that there are changes to
+ * load. Thread-safe.
  */
 public final class NotebookNews {
   private static final Logger LOG = LoggerFactory.getLogger(NotebookNews.class);
@@ -27,7 +27,7 @@ public final class NotebookNews {
   }
 
   /**
-   * Tells everybody but the listeners of this object.
+   * Publishes a message to all subscribers except those of this instance.
    *
    * @throws WeirException UNAVAILABLE
    */
@@ -35,18 +35,24 @@ public final class NotebookNews {
     topics.publish(topic(tenant, notebook), sender + "\n" + message);
   }
 
-  /** Tells how far a cell is. Pages that miss it find out by themselves, later. */
+  /** Publishes a cell's progress on a best-effort basis. Pages that miss it catch up later. */
   public void tell(String tenant, String notebook, CellProgress run) {
     ObjectNode message = JSON.createObjectNode().put("type", "run");
     message.set("run", JSON.valueToTree(run));
     try {
       tell(tenant, notebook, message.toString());
     } catch (WeirException e) {
-      LOG.atDebug().addKeyValue("notebook", notebook).setCause(e).log("pages not told");
+      LOG.atDebug()
+          .addKeyValue("notebook", notebook)
+          .setCause(e)
+          .log("cannot publish cell progress");
     }
   }
 
-  /** Hears what others tell of a notebook. The listener must not block. */
+  /**
+   * Subscribes to the messages that other instances publish for a notebook. The listener must not
+   * block.
+   */
   public Topics.Subscription listen(String tenant, String notebook, Consumer<String> listener) {
     return topics.subscribe(
         topic(tenant, notebook),

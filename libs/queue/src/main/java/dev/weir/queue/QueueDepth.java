@@ -1,10 +1,10 @@
 package dev.weir.queue;
 
 /**
- * What is asked of the workers now.
+ * The current load on the job queue.
  *
- * @param waiting jobs whose time has come and that no worker has
- * @param running jobs that workers have
- * @param oldestMillis for how long the oldest of those that wait could have run; 0: none waits
+ * @param waiting number of jobs that are due and unclaimed
+ * @param running number of claimed jobs
+ * @param oldestMillis how long the oldest waiting job has been due; 0 if none is waiting
  */
 public record QueueDepth(int waiting, int running, long oldestMillis) {}

@@ -6,15 +6,16 @@ import dev.weir.contracts.query.Ids;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Limits and times of a queue.
+ * The limits and timing of a job queue.
  *
- * @param leaseMillis how long a claim holds without being renewed; a lock holds longer
- * @param retryMillis until the second attempt at a job that failed; doubled for each further one
- * @param retryMillisMax the longest such time
- * @param waitingMax jobs of a tenant that may wait
- * @param waitingOfPrincipalMax jobs of one principal that may wait
- * @param keptMillis how long a job is kept after its end
- * @param keptMax ended jobs of a tenant that are kept
+ * @param leaseMillis how long a claim lasts without renewal; locks last longer
+ * @param retryMillis backoff before the second attempt of a failed job; doubled for each further
+ *     attempt
+ * @param retryMillisMax maximum backoff
+ * @param waitingMax maximum number of queued jobs per tenant
+ * @param waitingOfPrincipalMax maximum number of queued jobs per principal
+ * @param keptMillis how long a finished job is retained
+ * @param keptMax maximum number of finished jobs retained per tenant
  */
 public record QueueLimits(
     long leaseMillis,
@@ -25,16 +26,16 @@ public record QueueLimits(
     long keptMillis,
     int keptMax) {
 
-  /** What holds when nothing else is said. */
+  /** Returns the default limits. */
   public static QueueLimits standard() {
     return new QueueLimits(4_000, 5_000, 600_000, 10_000, 1_000, 7L * 24 * 60 * 60 * 1000, 20_000);
   }
 
   /**
-   * Refuses one more job.
+   * Checks that the queue can accept another job.
    *
-   * @param waiting jobs of the tenant
-   * @param waitingOfPrincipal of them, those of this principal
+   * @param waiting the tenant's number of queued jobs
+   * @param waitingOfPrincipal the principal's number of queued jobs
    * @throws WeirException QUEUE_FULL
    */
   public void requireRoom(String principal, long waiting, long waitingOfPrincipal) {
@@ -43,16 +44,19 @@ public record QueueLimits(
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
           full
-              ? waitingMax + " jobs wait already."
-              : waitingOfPrincipalMax + " jobs of " + Ids.name(principal) + " wait already.",
-          "Try again when some are done, or cancel those that nobody needs: ./weir jobs ls shows"
-              + " them.");
+              ? waitingMax + " jobs are already queued, which is the limit."
+              : waitingOfPrincipalMax
+                  + " jobs of "
+                  + Ids.name(principal)
+                  + " are already queued, which is the limit per user.",
+          "Try again when some jobs have finished, or cancel unneeded jobs; ./weir jobs"
+              + " ls lists them.");
     }
   }
 
   /**
-   * How long a job waits after an attempt that failed. Half of it by chance, so that those that
-   * failed together do not come back together.
+   * Returns the exponential backoff after a failed attempt. Half of it is random jitter, so that
+   * jobs that failed together are not retried together.
    */
   public long backoffMillis(int attempt) {
     long doubled = retryMillis << Math.min(20, attempt - 1);

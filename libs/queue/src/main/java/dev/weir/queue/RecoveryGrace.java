@@ -46,9 +46,9 @@ public final class RecoveryGrace {
   }
 
   /**
-   * Whether an expired claim may be taken over now.
+   * Returns whether an expired claim may be taken over now.
    *
-   * @param callStartNanos when the current call began: it may be the first to notice a stall
+   * @param callStartNanos start time of the current call, which may be the first to notice a stall
    */
   public boolean isOver(long callStartNanos) {
     long now = System.nanoTime();

@@ -1,4 +1,7 @@
-/** How the processes of a warehouse hand work and messages to one another, whatever carries it. */
+/**
+ * Backend-independent interfaces through which a warehouse's processes share jobs, locks and
+ * messages.
+ */
 @NullMarked
 package dev.weir.queue;
 

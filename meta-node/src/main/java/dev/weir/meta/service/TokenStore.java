@@ -24,17 +24,19 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** API tokens; each change is one log entry. Thread-safe. */
+/** Stores API tokens. Each change is one log entry. Thread-safe. */
 public final class TokenStore {
-  /** Tokens of one tenant. */
+  /** Maximum number of tokens per tenant. */
   public static final int TOKENS_MAX = 100_000;
 
-  /** Tokens of one principal, so that none can use up what the tenant has. */
+  /**
+   * Maximum number of tokens per principal, so that no principal can exhaust the tenant's limit.
+   */
   public static final int TOKENS_EACH_MAX = 1_000;
 
   private static final int LABEL_LENGTH_MAX = 255;
 
-  /** Expired tokens that go with one write, so that no log entry grows large. */
+  /** Maximum number of expired tokens deleted per write, which keeps log entries small. */
   private static final int SWEPT_MAX = 1_000;
 
   private static final byte[] FROM_FIRST = {};
@@ -48,10 +50,11 @@ public final class TokenStore {
   }
 
   /**
-   * Makes a token and hands it out, for the only time. Tokens that have expired make room for it.
+   * Creates a token and returns its secret, which cannot be retrieved again. Also deletes expired
+   * tokens.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND without such a principal; BAD_REQUEST for a label or
-   *     lifetime beyond the limits, and when there are as many tokens as there may be
+   * @throws WeirException RESOURCE_NOT_FOUND if the principal does not exist; BAD_REQUEST if the
+   *     label, the lifetime or the number of tokens exceeds its limit
    */
   public CreateTokenResponse createToken(CreateTokenRequest request) {
     String tenant = request.getTenant();
@@ -60,8 +63,8 @@ public final class TokenStore {
     if (label.length() > LABEL_LENGTH_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a token's label has at most " + LABEL_LENGTH_MAX + " characters",
-          "Shorten it.");
+          "a token's label must have at most " + LABEL_LENGTH_MAX + " characters",
+          "Shorten the label.");
     }
     long now = clock.millis();
     String token = Tokens.create();
@@ -89,8 +92,9 @@ public final class TokenStore {
   }
 
   /**
-   * Limits a new token to the life of the token that requests it. The administrator's permanent
-   * token can be replaced without locking out the users to whom it has issued tokens.
+   * Limits a new token to the lifetime of the token that requests it. Tokens that a permanent token
+   * issues to other users are exempt, so that the administrator's token can be replaced without
+   * locking them out.
    */
   private TokenRecord withParent(
       TokenRecord token, CreateTokenRequest request, ConditionalWrite write) {
@@ -117,10 +121,15 @@ public final class TokenStore {
 
   private static WeirException parentRevoked() {
     return new WeirException(
-        ErrorCode.UNAUTHENTICATED, "the token of the request was revoked", "Use a valid token.");
+        ErrorCode.UNAUTHENTICATED,
+        "the token that authenticated this request was revoked",
+        "Use a valid token.");
   }
 
-  /** Of several at once each may find the last room: the limits hold but for those. */
+  /**
+   * Deletes expired tokens and enforces the token limits. Concurrent requests can exceed the limits
+   * slightly.
+   */
   private void makeRoom(String tenant, String principal, long now, ConditionalWrite write) {
     int all = 0;
     int own = 0;
@@ -141,9 +150,13 @@ public final class TokenStore {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           own >= TOKENS_EACH_MAX
-              ? "the principal '" + principal + "' has " + TOKENS_EACH_MAX + " tokens already"
-              : "the tenant '" + tenant + "' has " + TOKENS_MAX + " tokens already",
-          "Revoke those that nobody uses.");
+              ? "principal '"
+                  + principal
+                  + "' has reached the limit of "
+                  + TOKENS_EACH_MAX
+                  + " tokens"
+              : "tenant '" + tenant + "' has reached the limit of " + TOKENS_MAX + " tokens",
+          "Revoke unused tokens.");
     }
   }
 
@@ -153,8 +166,7 @@ public final class TokenStore {
     }
     long millis = TimeUnit.SECONDS.toMillis(lifetimeSeconds);
     if (lifetimeSeconds < 0 || millis > Long.MAX_VALUE - now) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST, "a token's lifetime of that many seconds cannot be counted");
+      throw new WeirException(ErrorCode.BAD_REQUEST, "the token lifetime is negative or too large");
     }
     return now + millis;
   }
@@ -176,7 +188,7 @@ public final class TokenStore {
     return write
         .requireAbsent(
             hashKey,
-            () -> new WeirException(ErrorCode.ALREADY_EXISTS, "the token is in use already"))
+            () -> new WeirException(ErrorCode.ALREADY_EXISTS, "the token is already in use"))
         .put(Keys.token(tenant, id), record)
         .put(hashKey, TokenPointer.newBuilder().setTenant(tenant).setTokenId(id).build());
   }
@@ -184,7 +196,8 @@ public final class TokenStore {
   /**
    * Revokes a token and its descendants.
    *
-   * @param callerTokenId survives if it is a descendant, so that a token can replace its parent
+   * @param callerTokenId the caller's token, which is spared if it is a descendant, so that a token
+   *     can replace its parent
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public void revokeToken(String tenant, String tokenId, String callerTokenId) {
@@ -198,9 +211,9 @@ public final class TokenStore {
                           if (found == null) {
                             throw new WeirException(
                                 ErrorCode.RESOURCE_NOT_FOUND,
-                                "there is no token of id '" + tokenId + "'");
+                                "token '" + tokenId + "' does not exist");
                           }
-                          // No child may be created between this read and the write.
+                          // Fail if a child token is created between this read and the write.
                           byte[] version = Keys.accessVersion(tenant);
                           ConditionalWrite write =
                               Overtaken.unlessUnchanged(
@@ -262,7 +275,7 @@ public final class TokenStore {
     }
   }
 
-  /** All tokens without the tokens themselves, by id. */
+  /** Lists the metadata of all tokens, sorted by ID. Secrets are not included. */
   public List<TokenInfo> listTokens(String tenant) {
     return log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)).stream()
         .map(TokenStore::info)

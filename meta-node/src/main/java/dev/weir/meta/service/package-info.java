@@ -1,4 +1,6 @@
-/** MetaService: everything of a meta node that is not the Iceberg REST catalog. */
+/**
+ * The MetaService gRPC API, which covers everything in a meta node except the Iceberg REST catalog.
+ */
 @NullMarked
 package dev.weir.meta.service;
 

@@ -9,11 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is done to whole folders. */
+/** Deletes and syncs the directories of the state store. */
 final class Folders {
   private Folders() {}
 
-  /** Deletes the folder with everything in it. None there is no error. */
+  /** Deletes a directory recursively, if it exists. */
   static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
@@ -27,7 +27,7 @@ final class Folders {
     }
   }
 
-  /** Makes the names in the folder durable. */
+  /** Syncs a directory, which makes its entries durable. */
   static void sync(Path folder) throws IOException {
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);

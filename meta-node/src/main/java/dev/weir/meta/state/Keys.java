@@ -7,12 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The keys of the state. A tenant's keys start with its name, so that a scan of one tenant cannot
- * meet another; keys of the node itself start with a zero byte. Parts are separated by a zero byte
- * and namespace levels by 0x1F: names hold neither, see {@link Names}. Pure.
+ * Encodes and decodes the keys of the replicated state.
+ *
+ * <p>A tenant's keys start with its name, so a scan never crosses into another tenant. Global keys
+ * start with a zero byte. Key parts are separated by a zero byte and namespace levels by 0x1F;
+ * {@link Names} rejects both in names.
  */
 public final class Keys {
-  /** The log position that the state is complete up to. */
+  /** The key of the last applied log position. */
   public static final byte[] APPLIED = {0, 'a'};
 
   private static final char TENANT = 't';
@@ -30,155 +32,163 @@ public final class Keys {
 
   private Keys() {}
 
-  /** Present as long as the tenant exists. */
+  /** Returns the key that marks a tenant's existence. */
   public static byte[] tenant(String tenant) {
     return key(tenant, TENANT);
   }
 
-  /** Changed by every write of the tenant's catalog; its change index is the catalog's version. */
+  /**
+   * Returns the key that every catalog write updates. Its change index is the catalog's version.
+   */
   public static byte[] catalogVersion(String tenant) {
     return key(tenant, CATALOG);
   }
 
-  /** Changed by every write of the tenant's principals, tokens and roles. */
+  /** Returns the key that every write of principals, tokens or roles updates. */
   public static byte[] accessVersion(String tenant) {
     return key(tenant, ACCESS);
   }
 
-  /** One namespace. */
+  /** Returns the key of a namespace. */
   public static byte[] namespace(String tenant, List<String> levels) {
     return key(tenant, NAMESPACE, String.join(LEVEL_SEPARATOR, levels));
   }
 
-  /** What the keys of all namespaces below {@code levels} start with; all of them when empty. */
+  /**
+   * Returns the key prefix of the namespaces below {@code levels}, or of all namespaces if it is
+   * empty.
+   */
   public static byte[] namespacesBelow(String tenant, List<String> levels) {
     return levels.isEmpty()
         ? prefix(tenant, NAMESPACE)
         : key(tenant, NAMESPACE, String.join(LEVEL_SEPARATOR, levels) + LEVEL_SEPARATOR);
   }
 
-  /** The levels of a key that {@link #namespace} made. */
+  /** Returns the levels encoded in a {@link #namespace} key. */
   public static List<String> namespaceOf(byte[] key) {
     return levelsOf(parts(key).get(2));
   }
 
-  /** One table or view: both share the names of a namespace. */
+  /** Returns the key of a table or view. Tables and views cannot have the same name. */
   public static byte[] relation(String tenant, List<String> namespace, String name) {
     return key(tenant, RELATION, String.join(LEVEL_SEPARATOR, namespace), name);
   }
 
-  /** What the keys of the relations in exactly that namespace start with. */
+  /** Returns the key prefix of the relations directly in a namespace. */
   public static byte[] relationsIn(String tenant, List<String> namespace) {
     return prefix(tenant, RELATION, String.join(LEVEL_SEPARATOR, namespace));
   }
 
-  /** What the keys of all relations start with. */
+  /** Returns the key prefix of all relations. */
   public static byte[] relations(String tenant) {
     return prefix(tenant, RELATION);
   }
 
-  /** The namespace of a key that {@link #relation} made. */
+  /** Returns the namespace encoded in a {@link #relation} key. */
   public static List<String> relationNamespaceOf(byte[] key) {
     return levelsOf(parts(key).get(2));
   }
 
-  /** The name of a key that {@link #relation} made. */
+  /** Returns the name encoded in a {@link #relation} key. */
   public static String relationNameOf(byte[] key) {
     return parts(key).get(3);
   }
 
-  /** One principal. */
+  /** Returns the key of a principal. */
   public static byte[] principal(String tenant, String name) {
     return key(tenant, PRINCIPAL, name);
   }
 
-  /** What the keys of all principals start with. */
+  /** Returns the key prefix of all principals. */
   public static byte[] principals(String tenant) {
     return prefix(tenant, PRINCIPAL);
   }
 
-  /** One token, by its id. */
+  /** Returns the key of a token. */
   public static byte[] token(String tenant, String tokenId) {
     return key(tenant, TOKEN, tokenId);
   }
 
-  /** What the keys of all tokens start with. */
+  /** Returns the key prefix of all tokens. */
   public static byte[] tokens(String tenant) {
     return prefix(tenant, TOKEN);
   }
 
-  /** One role. */
+  /** Returns the key of a role. */
   public static byte[] role(String tenant, String name) {
     return key(tenant, ROLE, name);
   }
 
-  /** What the keys of all roles start with. */
+  /** Returns the key prefix of all roles. */
   public static byte[] roles(String tenant) {
     return prefix(tenant, ROLE);
   }
 
-  /** The name of a dropped user or a removed role member. */
+  /** Returns the key that records a dropped user or a removed role member. */
   public static byte[] formerUser(String tenant, String name) {
     return key(tenant, FORMER_USER, name);
   }
 
-  /** The prefix of all keys of {@link #formerUser}. */
+  /** Returns the prefix of all {@link #formerUser} keys. */
   public static byte[] formerUsers(String tenant) {
     return prefix(tenant, FORMER_USER);
   }
 
-  /** The name of a dropped role. */
+  /** Returns the key that records a dropped role. */
   public static byte[] formerRole(String tenant, String name) {
     return key(tenant, FORMER_ROLE, name);
   }
 
-  /** The prefix of all keys of {@link #formerRole}. */
+  /** Returns the prefix of all {@link #formerRole} keys. */
   public static byte[] formerRoles(String tenant) {
     return prefix(tenant, FORMER_ROLE);
   }
 
-  /** The last part of a key of a principal, token, role or counter. */
+  /** Returns the name encoded in the key of a principal, token, role or counter. */
   public static String nameOf(byte[] key) {
     return parts(key).get(2);
   }
 
-  /** The token that has the hash, of whichever tenant. */
+  /** Returns the key that maps a token hash to its token, across all tenants. */
   public static byte[] tokenByHash(byte[] hash) {
     return ByteBuffer.allocate(2 + hash.length).put((byte) 0).put((byte) 'h').put(hash).array();
   }
 
-  /** One compute node. */
+  /** Returns the key of a compute node's lease. */
   public static byte[] computeNode(String cluster, String id) {
     return join(computeNodes(cluster), id.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What the keys of the compute nodes of a cluster start with. */
+  /** Returns the key prefix of a cluster's compute nodes. */
   public static byte[] computeNodes(String cluster) {
     byte[] name = cluster.getBytes(StandardCharsets.UTF_8);
     return join(computeNodes(), join(name, new byte[] {SEPARATOR}));
   }
 
-  /** What the keys of all compute nodes start with. */
+  /** Returns the key prefix of all compute nodes. */
   public static byte[] computeNodes() {
     return new byte[] {0, 'n'};
   }
 
-  /** A dropped table whose files are to be deleted, by the location of its last metadata. */
+  /**
+   * Returns the key of a dropped table that awaits purging, identified by its last metadata
+   * location.
+   */
   public static byte[] purge(String metadataLocation) {
     return join(purges(), metadataLocation.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What the keys of all dropped tables start with whose files are to be deleted. */
+  /** Returns the key prefix of all tables that await purging. */
   public static byte[] purges() {
     return new byte[] {0, 'g'};
   }
 
-  /** The nodes of a cluster that are to take no new queries. */
+  /** Returns the key that lists a cluster's draining nodes. */
   public static byte[] drain(String cluster) {
     return join(new byte[] {0, 'd'}, cluster.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The settings of the warehouse and its clusters. */
+  /** Returns the key of the warehouse and cluster settings. */
   public static byte[] warehouseSettings() {
     return new byte[] {0, 's'};
   }
@@ -187,7 +197,7 @@ public final class Keys {
     return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }
 
-  /** A request that has been committed. */
+  /** Returns the key that records a committed request, for deduplication. */
   public static byte[] request(String tenant, String requestId) {
     byte[] id = (tenant + "\0" + requestId).getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(2 + id.length).put((byte) 0).put((byte) 'i').put(id).array();
@@ -205,7 +215,10 @@ public final class Keys {
     return ByteBuffer.wrap(key).getLong(2);
   }
 
-  /** Whether the key means the same in another group: not its nodes, drains and requests. */
+  /**
+   * Returns whether a key is included in a backup: tenant data, token hashes and the applied
+   * position are, but other global keys such as nodes, drains and requests are not.
+   */
   public static boolean outlivesGroup(byte[] key) {
     return key[0] != 0 || key[1] == APPLIED[1] || key[1] == 'h';
   }

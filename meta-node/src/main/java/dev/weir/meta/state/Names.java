@@ -3,33 +3,38 @@ package dev.weir.meta.state;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 
-/** What may be called what. Pure. */
+/** Validates the names of catalog objects, principals and roles. */
 public final class Names {
-  /** UTF-16 units of a name, a namespace level, a principal or a role. */
+  /** Maximum length of a name or namespace level, in UTF-16 code units. */
   public static final int LENGTH_MAX = 255;
 
-  /** Levels of a namespace. */
+  /** Maximum number of levels in a namespace. */
   public static final int LEVELS_MAX = 16;
 
   private Names() {}
 
   /**
-   * The name itself.
+   * Validates a name and returns it.
    *
-   * @param what names the kind of thing in the message, "table"
-   * @throws WeirException BAD_REQUEST when it is empty, too long, or holds a control character or
-   *     half a surrogate pair
+   * @param what the kind of object for the error message, such as "table"
+   * @throws WeirException BAD_REQUEST if the name is empty, too long, or contains a control
+   *     character or an unpaired surrogate
    */
   public static String check(String what, String name) {
     if (name.isEmpty() || name.length() > LENGTH_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a " + what + " name has 1 to " + LENGTH_MAX + " characters, this one " + name.length());
+          "a "
+              + what
+              + " name must have 1 to "
+              + LENGTH_MAX
+              + " characters, but this one has "
+              + name.length());
     }
     if (!isPrintable(name)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a " + what + " name holds a control character or an unpaired surrogate",
+          "a " + what + " name must not contain a control character or an unpaired surrogate",
           "Use printable characters.");
     }
     return name;

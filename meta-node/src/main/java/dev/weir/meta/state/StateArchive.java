@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A flat folder as one file: a magic number, then for each file its name, its length and its bytes.
- * One file, because that is what Ratis sends to a follower with a checksum over it.
+ * Packs a flat directory into one file: a magic number, then each file's name, length and bytes.
+ * Ratis sends a snapshot to a follower as a single checksummed file.
  */
 final class StateArchive {
   private static final int MAGIC = 0x57454952;
@@ -57,7 +57,7 @@ final class StateArchive {
       for (int i = 0; i < files; i++) {
         Path target = folder.resolve(in.readUTF()).normalize();
         if (!folder.equals(target.getParent())) {
-          throw new IOException(archive + " names a file outside its folder");
+          throw new IOException(archive + " contains a file outside its directory");
         }
         copy(in, target, in.readLong());
       }
@@ -73,7 +73,7 @@ final class StateArchive {
       while (left > 0) {
         int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
         if (read < 0) {
-          throw new IOException("the archive ends inside " + target.getFileName());
+          throw new IOException("the archive is truncated in " + target.getFileName());
         }
         out.write(buffer, 0, read);
         left -= read;

@@ -16,7 +16,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** One open RocksDB with values as {@link StateStore} lays them out. Its user keeps the lock. */
+/**
+ * An open RocksDB instance with the value layout of {@link StateStore}. Callers are responsible for
+ * locking.
+ */
 final class StateDatabase implements StateView, AutoCloseable {
   private static final long CACHE_BYTES = 16L << 20;
   private static final long WRITE_BUFFER_BYTES = 8L << 20;

@@ -21,16 +21,21 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The replicated state on this node's disk: RocksDB, where each value is preceded by the index of
- * the log entry that changed it. The position in the log is written in the same batch as the data,
- * so that after a crash the log is applied again from exactly there. RocksDB's own log is not
- * synced: what a power cut takes from it, the Raft log still has.
+ * Stores the replicated state on this node's disk in RocksDB. Each value is prefixed with the index
+ * of the log entry that wrote it.
  *
- * <p>Thread-safe. Reads share a lock that a write takes alone, so that one read sees one position,
- * and the database is not closed or replaced under it.
+ * <p>The log position is written in the same batch as the data, so after a crash the log is
+ * replayed from exactly that point. RocksDB's WAL is not synced, because the Raft log still has any
+ * entries that a power failure loses.
+ *
+ * <p>Thread-safe. A read-write lock ensures that each read sees a single log position, and that the
+ * database is not closed or replaced during a read.
  */
 public final class StateStore implements AutoCloseable {
-  /** Raised when keys or values change in a way that an older release cannot read. */
+  /**
+   * The storage format version. Increment it when keys or values change in a way that an older
+   * release cannot read.
+   */
   public static final int LAYOUT = 1;
 
   private final Path folder;
@@ -47,7 +52,7 @@ public final class StateStore implements AutoCloseable {
   }
 
   /**
-   * Opens the state in that folder, or makes an empty one.
+   * Opens the state in a directory, creating an empty state if there is none.
    *
    * @throws WeirException DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE
    */
@@ -60,19 +65,24 @@ public final class StateStore implements AutoCloseable {
     return new StateStore(folder, openDatabase(folder));
   }
 
-  /** Called, inside the write, when principals, tokens or roles of a tenant may have changed. */
+  /**
+   * Registers a listener that runs under the write lock whenever principals, tokens or roles may
+   * have changed.
+   */
   public void onAccessChange(Runnable listener) {
     accessListeners.add(listener);
   }
 
-  /** Index of the last log entry that changed anything here; 0: none has. */
+  /** Returns the index of the last applied log entry, or 0 if there is none. */
   public long appliedIndex() {
     return applied.getIndex();
   }
 
   /**
-   * @param query must not block, and not use the view afterwards
-   * @throws WeirException UNAVAILABLE when the node has been stopped
+   * Runs a query on a consistent view of the state.
+   *
+   * @param query must not block or retain the view
+   * @throws WeirException UNAVAILABLE if the node has been stopped
    */
   public <T> T read(Function<StateView, T> query) {
     lock.readLock().lock();
@@ -84,9 +94,10 @@ public final class StateStore implements AutoCloseable {
   }
 
   /**
-   * Applies the log entry at {@code index}. Called by one thread, with growing indexes.
+   * Applies the log entry at {@code index}. Must be called by a single thread with increasing
+   * indexes.
    *
-   * @throws IOException when the disk fails: the node must not go on
+   * @throws IOException if the disk fails, in which case the node must stop
    */
   public Outcome apply(long term, long index, Transaction transaction) throws IOException {
     StateDatabase state = openDatabase();
@@ -128,7 +139,7 @@ public final class StateStore implements AutoCloseable {
         .anyMatch(m -> m.getKey().asReadOnlyByteBuffer().equals(ByteBuffer.wrap(marker)));
   }
 
-  /** Writes the whole state as one file, which appears at {@code target} complete or not at all. */
+  /** Atomically writes the whole state to the file {@code target}. */
   public void archive(Path target) throws IOException {
     Path copy = folder.resolveSibling(folder.getFileName() + ".checkpoint");
     Folders.delete(copy);
@@ -136,13 +147,13 @@ public final class StateStore implements AutoCloseable {
       checkpoint.createCheckpoint(copy.toString());
       StateArchive.pack(copy, target);
     } catch (RocksDBException e) {
-      throw new IOException("cannot make a checkpoint of " + folder, e);
+      throw new IOException("cannot create a checkpoint of " + folder, e);
     } finally {
       Folders.delete(copy);
     }
   }
 
-  /** Replaces the whole state by that of an archive. */
+  /** Replaces the whole state with the contents of an archive. */
   public void restore(Path archive) throws IOException {
     Path unpacked = folder.resolveSibling(folder.getFileName() + ".restore");
     Folders.delete(unpacked);
@@ -178,7 +189,7 @@ public final class StateStore implements AutoCloseable {
     StateDatabase open = database;
     if (open == null) {
       throw new WeirException(
-          ErrorCode.UNAVAILABLE, "this meta node has been stopped", "Try again in a moment.");
+          ErrorCode.UNAVAILABLE, "this meta node has been stopped", "Try again shortly.");
     }
     return open;
   }
@@ -191,7 +202,7 @@ public final class StateStore implements AutoCloseable {
         throw new WeirException(
             ErrorCode.DATA_FOLDER_IN_USE,
             "the meta state in " + folder + " is in use by another process",
-            "Stop that process, or choose another data folder.",
+            "Stop that process, or choose another data directory.",
             e);
       }
       throw unusable(folder, e);
@@ -209,7 +220,7 @@ public final class StateStore implements AutoCloseable {
             ErrorCode.DATA_FOLDER_UNUSABLE,
             "the meta state was written by a later release (layout "
                 + position.getLayout()
-                + ", this one reads "
+                + "; this release supports up to "
                 + LAYOUT
                 + ")",
             "Start the release that wrote it, or a later one.");
@@ -217,7 +228,7 @@ public final class StateStore implements AutoCloseable {
       return position;
     } catch (InvalidProtocolBufferException e) {
       state.close();
-      throw new WeirException(ErrorCode.DATA_FOLDER_UNUSABLE, "the meta state is damaged", null, e);
+      throw new WeirException(ErrorCode.DATA_FOLDER_UNUSABLE, "the meta state is corrupt", null, e);
     }
   }
 
@@ -225,7 +236,7 @@ public final class StateStore implements AutoCloseable {
     return new WeirException(
         ErrorCode.DATA_FOLDER_UNUSABLE,
         "the meta state in " + folder + " cannot be opened: " + cause.getMessage(),
-        "Check that the folder can be written and the disk is not full.",
+        "Check that the directory is writable and the disk is not full.",
         cause);
   }
 

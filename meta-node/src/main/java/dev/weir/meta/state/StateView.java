@@ -3,26 +3,30 @@ package dev.weir.meta.state;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state at one log position. Only valid inside the read that it was given to. */
+/**
+ * A read-only view of the state at one log position. Valid only within the read that provided it.
+ */
 public interface StateView {
 
-  /** The value of the key, or null. */
+  /** Returns the value of a key, or null if it does not exist. */
   @Nullable Versioned<byte[]> find(byte[] key);
 
   /**
-   * Keys that start with {@code prefix}, in the order of their bytes.
+   * Returns the entries whose keys start with {@code prefix}, in byte order.
    *
-   * @param after only keys behind this one; empty: from the first
-   * @param limit at most so many
+   * @param after exclusive start key; empty to start at the first key
+   * @param limit maximum number of entries
    */
   List<Entry> scan(byte[] prefix, byte[] after, int limit);
 
-  /** Index of the last log entry that is in here. */
+  /** Returns the index of the last log entry that this view includes. */
   long appliedIndex();
 
   /**
-   * @param key the whole key
-   * @param value as {@link #find} gives it
+   * A key and its value.
+   *
+   * @param key the complete key
+   * @param value the value as {@link #find} returns it
    */
   record Entry(byte[] key, Versioned<byte[]> value) {}
 }

@@ -12,25 +12,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applying a transaction to a state comes to. Pure: depends on the transaction, its index and
- * the state only, so that every node of a group comes to the same.
+ * The effect of applying a transaction to a state. It depends only on the transaction, its log
+ * index and the state, so every node computes the same result.
  *
- * @param outcome what the proposer is told
- * @param changes what is written, in order; empty unless the outcome is COMMITTED
+ * @param outcome the result reported to the proposer
+ * @param changes the writes in order; empty unless the outcome is COMMITTED
  */
 record TransactionPlan(Outcome outcome, List<Change> changes) {
-  /** How long a repeated request is recognised, by the clock of proposers. */
+  /** How long request IDs are retained for deduplication, measured by the proposers' clocks. */
   static final long REQUEST_LIFETIME_MILLIS = 30 * 60_000;
 
-  /** How many log entries back a repeated request is recognised at most. */
+  /** Maximum number of log entries for which a request ID is retained. */
   static final long REQUEST_WINDOW_ENTRIES = 100_000;
 
-  /** More than one, so that the window shrinks faster than it grows. */
+  /**
+   * Old request IDs evicted per transaction. More than one, so that eviction outpaces insertion.
+   */
   private static final int FORGOTTEN_PER_TRANSACTION = 4;
 
   private static final byte[] FROM_FIRST = {};
 
-  /** One key's new value; null deletes it. */
+  /** The new value of a key; null deletes the key. */
   record Change(byte[] key, byte @Nullable [] value) {}
 
   static TransactionPlan of(Transaction transaction, long index, StateView state)
@@ -79,7 +81,7 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
         yield found != null && found.changedAt() == condition.getChangedAt();
       }
       case PREFIX_ABSENT -> state.scan(key, FROM_FIRST, 1).isEmpty();
-      // A condition of a later release: no node can tell, so none lets it pass.
+      // An unknown condition from a later release cannot be evaluated, so it fails.
       case CHECK_NOT_SET -> false;
     };
   }

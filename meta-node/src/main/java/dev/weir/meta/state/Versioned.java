@@ -1,9 +1,9 @@
 package dev.weir.meta.state;
 
 /**
- * A value with the log entry that last changed it.
+ * A value and the log entry that last changed it.
  *
  * @param changedAt index of that log entry
- * @param value what it is
+ * @param value the value
  */
 public record Versioned<T>(long changedAt, T value) {}

@@ -1,4 +1,4 @@
-/** The replicated state: keys, transactions and the RocksDB that holds them. */
+/** The replicated state: its keys, transactions and RocksDB storage. */
 @NullMarked
 package dev.weir.meta.state;
 

@@ -9,9 +9,12 @@ import dev.weir.queue.Locks;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.Topics;
 
-/** Jobs, locks and messages over the metadata DB alone. Closing it leaves the database open. */
+/** Implements jobs, locks and messages on the metadata DB. Closing it leaves the database open. */
 public final class DatabaseCoordination implements Coordination {
-  /** A lock is held for longer than a claim, and so written less often: its work can wait. */
+  /**
+   * Lock lease as a multiple of the claim lease. A longer lease needs fewer writes, and the work
+   * under a lock can tolerate slower takeover.
+   */
   private static final int LOCK_LEASES = 3;
 
   private final Topics topics;
@@ -23,7 +26,9 @@ public final class DatabaseCoordination implements Coordination {
   }
 
   /**
-   * @param listeners of this process
+   * Creates the coordination.
+   *
+   * @param listeners the subscribers in this process
    */
   DatabaseCoordination(MetadataDatabase database, QueueLimits limits, Listeners listeners) {
     if (database.kind() != DatabaseKind.POSTGRESQL) {

@@ -35,22 +35,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Jobs as rows of the metadata DB. Workers look for the next one and take it by an update that only
- * one of them can make, which every database knows. Thread-safe.
+ * A job queue in the metadata DB. Workers select candidate rows and claim one with a conditional
+ * update, which is portable across databases. Thread-safe.
  */
 final class DatabaseJobs implements JobQueue, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseJobs.class);
 
-  /** Says that there is a new job, so that nobody has to look all the time. */
+  /** Topic that announces new jobs, so that workers need not poll frequently. */
   private static final String TOPIC = "jobs";
 
-  /** Looked for without a message: jobs whose time comes, and those of workers that were lost. */
+  /** Polling interval, for jobs that become due and jobs whose workers were lost. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Jobs that are tried when others take the first ones at the same time. */
+  /**
+   * Number of candidates per claim attempt, in case other workers claim the first ones
+   * concurrently.
+   */
   private static final int CANDIDATES = 20;
 
-  /** One in so many submissions deletes what is no longer kept. */
+  /** On average, one in this many submissions deletes expired jobs. */
   private static final int SWEEP_EVERY = 50;
 
   private final MetadataDatabase database;
@@ -81,7 +84,7 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
       if (e.code() != ErrorCode.ALREADY_EXISTS) {
         throw e;
       }
-      // Somebody else submitted the same job at the same time.
+      // A job with the same key was submitted concurrently.
       taken = database.transact(connection -> findByKey(connection, job, key)).orElseThrow(() -> e);
     }
     if (taken.id().equals(id)) {
@@ -90,12 +93,15 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
     return taken;
   }
 
-  /** The job is stored already, and workers also poll: a failure here is not the caller's. */
+  /**
+   * Notifies the workers. Failures are ignored, because the job is already stored and workers also
+   * poll.
+   */
   private void wakeWorkers(String kind) {
     try {
       topics.publish(TOPIC, kind);
     } catch (WeirException e) {
-      LOG.debug("workers were not notified", e);
+      LOG.debug("cannot notify workers of a new job", e);
     }
   }
 
@@ -140,8 +146,8 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
   }
 
   /**
-   * Behind the principal's own last job, and no earlier than the first of those that wait: so a
-   * principal with a thousand jobs and one with two start theirs in turns.
+   * Returns a new job's round-robin position: after the principal's last queued job, and not before
+   * the first due job. A principal with a thousand jobs and one with two therefore alternate.
    */
   private static long turn(Connection connection, NewJob job, long now) throws SQLException {
     long first =
@@ -421,8 +427,10 @@ final class DatabaseJobs implements JobQueue, AutoCloseable {
   }
 
   /**
-   * @param at when it is due again, or when it has ended
-   * @param uncounted attempts that do not count
+   * Moves a claimed job to a new state.
+   *
+   * @param at the next due time, or the end time for a final state
+   * @param uncounted number of attempts to subtract from the attempt count
    */
   private static boolean move(
       Connection connection,

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Locks as rows that say until when they are held. Thread-safe. */
+/** Implements locks as database rows with an expiry time. Thread-safe. */
 final class DatabaseLocks implements Locks {
   private final MetadataDatabase database;
   private final long leaseMillis;
@@ -78,7 +78,8 @@ final class DatabaseLocks implements Locks {
               connection -> {
                 long now = Statements.now(connection);
                 if (isHeldFor(connection, now + leaseMillis / 2)) {
-                  // Each write is one to the disk of a laptop that does nothing else.
+                  // More than half of the lease remains. Skip the write, which would cause disk
+                  // activity on an otherwise idle standalone server.
                   return 1;
                 }
                 return Statements.update(

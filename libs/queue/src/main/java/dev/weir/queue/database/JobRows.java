@@ -7,7 +7,7 @@ import dev.weir.queue.JobState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Jobs as rows of the metadata DB, and back. Pure. */
+/** Maps rows of the {@code job} table to jobs. */
 final class JobRows {
   static final String COLUMNS =
       "id, tenant, principal, kind, subject, priority, state, attempt, attempts_max, arguments,"

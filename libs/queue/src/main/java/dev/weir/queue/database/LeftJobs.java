@@ -6,7 +6,10 @@ import dev.weir.queue.Job;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Jobs that the metadata DB has from a time in which it carried them. Thread-safe. */
+/**
+ * Migrates the jobs that remain in the metadata DB after the queue was switched to another backend.
+ * Thread-safe.
+ */
 public final class LeftJobs {
   private static final int AT_ONCE = 200;
 
@@ -19,8 +22,8 @@ public final class LeftJobs {
   private record Left(Job job, String key) {}
 
   /**
-   * Hands over each job with the key that it was submitted under, empty where it had none, and then
-   * forgets it. Those that a worker still does stay until it has ended or lost them.
+   * Passes each job and its deduplication key (empty if it had none) to {@code taker}, then deletes
+   * the job. A running job stays until its worker ends it or loses the claim.
    */
   public void moveTo(BiConsumer<Job, String> taker) {
     List<Left> some = list();

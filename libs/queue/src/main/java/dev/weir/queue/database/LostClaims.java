@@ -10,13 +10,13 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Jobs whose workers no longer renew their claims. They are begun anew, unless that was done as
- * often as it may be: such a job may be what its workers die of.
+ * Recovers jobs whose workers stopped renewing their claims. Such a job is requeued unless its
+ * attempts are exhausted, since the job itself may be crashing its workers.
  */
 final class LostClaims {
   private static final int GIVEN_BACK_MAX = 100;
 
-  /** Gives such jobs to other workers, or ends them. */
+  /** Requeues, fails or cancels the jobs whose claims have expired. */
   void giveBack(Connection connection, long now) throws SQLException {
     List<Job> jobs =
         Statements.list(
@@ -31,7 +31,7 @@ final class LostClaims {
       boolean again = !job.stopping() && job.attempt() < job.attemptsMax();
       JobState state =
           again ? JobState.QUEUED : job.stopping() ? JobState.CANCELLED : JobState.FAILED;
-      // By its time, so that a claim that is renewed meanwhile stays.
+      // Check the expiry again, so that a claim that was renewed meanwhile is kept.
       Statements.update(
           connection,
           "UPDATE job SET state = ?, lease = NULL, stopping = 0, failure = ?, ended_at = ?"

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages through a table that every process polls. For PostgreSQL behind a connection pooler:
- * PgBouncer in transaction mode accepts LISTEN but delivers no notifications. Thread-safe.
+ * Delivers messages through a table that every process polls. Used for PostgreSQL behind a
+ * connection pooler, because PgBouncer in transaction mode accepts LISTEN but delivers no
+ * notifications. Thread-safe.
  */
 final class PolledTopics implements Topics, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PolledTopics.class);
@@ -24,7 +25,7 @@ final class PolledTopics implements Topics, AutoCloseable {
   private static final long RETENTION_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final int BATCH_MAX = 500;
 
-  /** One message in so many deletes those older than the retention. */
+  /** One in this many messages triggers the deletion of expired messages. */
   private static final int SWEEP_EVERY = 100;
 
   /** The key of an advisory lock: "weir" in ASCII. */
@@ -54,7 +55,8 @@ final class PolledTopics implements Topics, AutoCloseable {
 
   private static long insert(Connection connection, String topic, String message)
       throws SQLException {
-    // Messages need not survive a crash, and a flush would be made under the lock.
+    // Messages need not survive a crash, and a synchronous commit would flush while holding the
+    // lock.
     Statements.update(connection, "SET LOCAL synchronous_commit = off");
     long now = Statements.now(connection);
     // Ids must become visible in order, or a reader would skip a message that commits late.
@@ -93,7 +95,9 @@ final class PolledTopics implements Topics, AutoCloseable {
         failed = false;
       } catch (WeirException e) {
         if (!failed && closed.getCount() > 0) {
-          LOG.atWarn().addKeyValue("reason", e.getMessage()).log("messages are delayed");
+          LOG.atWarn()
+              .addKeyValue("reason", e.getMessage())
+              .log("cannot poll the metadata DB, so messages between servers are delayed");
         }
         failed = true;
         delivered = 0;

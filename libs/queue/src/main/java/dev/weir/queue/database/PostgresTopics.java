@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Messages through LISTEN and NOTIFY, over one connection that is kept. While it is lost, messages
- * are missed. Thread-safe.
+ * Delivers messages through PostgreSQL's LISTEN and NOTIFY on one dedicated connection. Messages
+ * are lost while that connection is down. Thread-safe.
  */
 final class PostgresTopics implements Topics, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresTopics.class);
@@ -52,13 +52,13 @@ final class PostgresTopics implements Topics, AutoCloseable {
                 topic + "\n" + message));
   }
 
-  /** Returns when messages that are sent from now on arrive. */
+  /** Subscribes, and waits until LISTEN is active so that later messages are delivered. */
   @Override
   public Subscription subscribe(String topic, Consumer<String> listener) {
     Subscription subscription = listeners.subscribe(topic, listener);
     try {
       if (!listening.await(START_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("the metadata DB gives no connection to listen on");
+        LOG.warn("timed out waiting for a LISTEN connection to the metadata DB");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -78,13 +78,15 @@ final class PostgresTopics implements Topics, AutoCloseable {
         while (closed.getCount() > 0) {
           deliver(postgres.getNotifications(WAIT_MILLIS));
         }
-        // The pool gives the connection to others.
+        // The connection returns to the pool and will be reused.
         statement.execute("UNLISTEN " + CHANNEL);
       } catch (SQLException | WeirException e) {
         if (!failing) {
           LOG.atWarn()
               .addKeyValue("reason", e.getMessage())
-              .log("messages are missed until the metadata DB is back");
+              .log(
+                  "the LISTEN connection failed, so messages are lost until the metadata DB"
+                      + " is available again");
         }
         failing = true;
         pause();

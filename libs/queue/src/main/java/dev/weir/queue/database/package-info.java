@@ -1,4 +1,4 @@
-/** Jobs, locks and messages in the metadata DB. */
+/** Jobs, locks and messages backed by the metadata DB. */
 @NullMarked
 package dev.weir.queue.database;
 

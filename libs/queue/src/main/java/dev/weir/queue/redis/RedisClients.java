@@ -26,7 +26,7 @@ final class RedisClients {
         .setUsername(config.user())
         .setPassword(config.password())
         .setNettyThreads(NETWORK_THREADS)
-        // One thread gives listeners their messages in order.
+        // A single thread delivers messages to listeners in order.
         .setThreads(1)
         .setLazyInitialization(true)
         .setReferenceEnabled(false);
