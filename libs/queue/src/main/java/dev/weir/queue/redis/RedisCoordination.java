@@ -18,13 +18,16 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Jobs, locks and messages over Redis. It may be away when this starts and at any time: calls fail
- * then, and go on when it is back.
+ * Implements jobs, locks and messages on Redis. Redis may be unavailable at startup or at any later
+ * time; calls fail during the outage and work again afterwards.
  */
 public final class RedisCoordination implements Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(RedisCoordination.class);
 
-  /** A lock is held for longer than a claim: its work can wait. */
+  /**
+   * Lock lease as a multiple of the claim lease. The work under a lock can tolerate slower
+   * takeover.
+   */
   private static final int LOCK_LEASES = 3;
 
   private static final long LOOK_SECONDS = 5;
@@ -38,12 +41,13 @@ public final class RedisCoordination implements Coordination {
   private final ScheduledExecutorService watch =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("redis-watch").factory());
-  private volatile Carrier carrier = new Carrier(Carrier.REDIS, false, "It was not asked yet.");
+  private volatile Carrier carrier =
+      new Carrier(Carrier.REDIS, false, "Redis has not been checked yet.");
 
   /**
-   * Starts to connect.
+   * Starts connecting in the background.
    *
-   * @param left jobs from a time without Redis, which are taken over
+   * @param left the jobs that remain in the metadata DB, which are migrated to Redis
    */
   public RedisCoordination(RedisConfig config, QueueLimits limits, LeftJobs left) {
     this.redis = new RedisLink(config);
@@ -80,7 +84,10 @@ public final class RedisCoordination implements Coordination {
     return acceptsJobs;
   }
 
-  /** The failure, if any; the health check usually knows its cause better. */
+  /**
+   * Subscribes to the message channel and returns the failure, if any. The health check usually
+   * reports a more precise cause.
+   */
   private @Nullable WeirException subscribe() {
     try {
       topics.listen();
@@ -96,10 +103,11 @@ public final class RedisCoordination implements Coordination {
         left.moveTo(jobs::adopt);
       }
     } catch (RuntimeException e) {
-      // The next time may do: a task that fails is not called again.
+      // Catch everything so that the next run can retry: a scheduled task that throws is never run
+      // again.
       LOG.atWarn()
           .addKeyValue("reason", e.getMessage())
-          .log("jobs of the metadata DB were not taken over");
+          .log("cannot migrate jobs from the metadata DB to Redis");
     }
   }
 

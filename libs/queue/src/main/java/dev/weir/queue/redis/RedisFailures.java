@@ -11,7 +11,7 @@ import org.redisson.client.RedisLoadingException;
 import org.redisson.client.RedisOutOfMemoryException;
 import org.redisson.client.RedisWrongPasswordException;
 
-/** Translates Redisson's exceptions into a cause and a next step. Pure. */
+/** Translates Redisson's exceptions into errors with a cause and a next step. */
 final class RedisFailures {
   static final String CLUSTER_NODE =
       "is a node of a Redis Cluster: use a redis+cluster:// URL, so that Weir follows its slots";
@@ -21,7 +21,10 @@ final class RedisFailures {
 
   private RedisFailures() {}
 
-  /** Without the cause, whose message contains the arguments of the command. */
+  /**
+   * Translates a failure. The original exception is not attached, because its message contains the
+   * command's arguments.
+   */
   static WeirException toWeir(RedisConfig config, Throwable failure) {
     String reason = null;
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -31,8 +34,8 @@ final class RedisFailures {
     }
     return new WeirException(
         ErrorCode.UNAVAILABLE,
-        describe(config, reason == null ? "does not answer" : reason),
-        "Jobs resume when Redis works again; other features do not need it.");
+        describe(config, reason == null ? "does not respond" : reason),
+        "Jobs resume when Redis is available again; other features do not need it.");
   }
 
   static String describe(RedisConfig config, String reason) {
@@ -42,8 +45,8 @@ final class RedisFailures {
   private static @Nullable String reason(RedisConfig config, Throwable cause) {
     return switch (cause) {
       case RedisOutOfMemoryException e ->
-          "has used up its memory: it accepts no new jobs until maxmemory is raised or keys are"
-              + " deleted. Accepted jobs still run";
+          "is out of memory: it accepts no new jobs until maxmemory is raised or keys "
+              + "are deleted. Accepted jobs still run";
       case RedisLoadingException e -> "is still loading its data from disk";
       case RedisAuthRequiredException e -> "requires a user name and a password";
       case RedisWrongPasswordException e -> "refuses the user name or the password";
@@ -55,7 +58,10 @@ final class RedisFailures {
     };
   }
 
-  /** Redisson has no exception types for these, and Redis 6 wraps the errors of scripts in ERR. */
+  /**
+   * Classifies an error by its message. Redisson has no exception types for these errors, and Redis
+   * 6 wraps script errors in ERR.
+   */
   private static @Nullable String reason(RedisConfig config, String message) {
     int end = message.indexOf(REPLY_END);
     String reply = end < 0 ? message : message.substring(0, end);
@@ -77,6 +83,6 @@ final class RedisFailures {
     if (reply.startsWith("NOPERM") || reply.contains("The user executing the script")) {
       return "denies a command (" + reply + "): grant the ACL rules in docs/redis.md";
     }
-    return "refuses: " + reply;
+    return "returned an error: " + reply;
   }
 }

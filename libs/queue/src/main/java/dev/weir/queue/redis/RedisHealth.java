@@ -12,11 +12,17 @@ import org.redisson.api.RedissonClient;
 import org.redisson.api.redisnode.RedisNodeAsync;
 import org.redisson.api.redisnode.RedisNodes;
 
-/** Checks Redis by doing what jobs do: it writes and publishes on their node. Thread-safe. */
+/**
+ * Checks Redis with the operations that jobs need: a write and a publish on the node that holds the
+ * jobs. Thread-safe.
+ */
 final class RedisHealth {
   static final String HEALTHY = "jobs, locks and messages";
 
-  /** Subscribers ignore the empty message. Returns whether PUBLISH worked, and INFO or nothing. */
+  /**
+   * The probe script. Returns whether PUBLISH succeeded, and the INFO output if it is permitted.
+   * Subscribers ignore the empty message.
+   */
   private static final String PROBE =
       """
       redis.call('SET', KEYS[1] .. 'probe', '', 'PX', 60000)
@@ -34,9 +40,9 @@ final class RedisHealth {
   }
 
   /**
-   * The status of a Redis that accepts jobs.
+   * Returns the status of a Redis that accepts jobs.
    *
-   * @throws WeirException UNAVAILABLE if it accepts none
+   * @throws WeirException UNAVAILABLE if it does not accept jobs
    */
   Carrier check() {
     List<String> probe = redis.run(PROBE);
@@ -48,7 +54,7 @@ final class RedisHealth {
     }
     Map<String, String> info = fields(probe.get(1));
     if (config.servers().topology() == Topology.SINGLE && "1".equals(info.get("cluster_enabled"))) {
-      // This node happens to own the slot, until the next failover or resharding.
+      // This node happens to own the slot, but only until the next failover or resharding.
       return unhealthy(RedisFailures.CLUSTER_NODE);
     }
     String problems = info.isEmpty() ? "" : RedisSettings.problems(info, findAppendFsync());
@@ -76,7 +82,10 @@ final class RedisHealth {
     }
   }
 
-  /** In a cluster any master: scripts cannot run CONFIG, and nodes share their settings. */
+  /**
+   * Returns the master to run CONFIG on, which scripts cannot do. In a cluster any master will do,
+   * since nodes share their settings.
+   */
   private RedisNodeAsync master(RedissonClient client) {
     return switch (config.servers().topology()) {
       case SINGLE -> client.getRedisNodes(RedisNodes.SINGLE).getInstance();

@@ -33,17 +33,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs in Redis. What happens to them is in {@code jobs.lua}. Thread-safe. */
+/** A job queue in Redis. The state transitions are implemented in {@code jobs.lua}. Thread-safe. */
 final class RedisJobs implements JobQueue, AutoCloseable {
   private static final String SCRIPT = script("jobs.lua");
 
-  /** On which the script says that there is a job. */
+  /** Topic on which the script announces new jobs. */
   private static final String TOPIC = "jobs";
 
-  /** Looked for without a message: jobs whose time comes, and those of workers that were lost. */
+  /** Polling interval, for jobs that become due and jobs whose workers were lost. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** One in so many submissions deletes what is no longer kept. */
+  /** On average, one in this many submissions deletes expired jobs. */
   private static final int SWEEP_EVERY = 50;
 
   private final RedisLink redis;
@@ -72,7 +72,10 @@ final class RedisJobs implements JobQueue, AutoCloseable {
     return redis.run(SCRIPT, Stream.concat(Stream.of(name), Arrays.stream(arguments)).toArray());
   }
 
-  /** A worker's call. These pass at maxmemory, so a failure means that claims cannot be renewed. */
+  /**
+   * Runs a worker's call and records outages. These calls succeed even at maxmemory, so a failure
+   * means that claims cannot be renewed.
+   */
   private List<String> callObserved(String name, Object... arguments) {
     return grace.observe(() -> call(name, arguments));
   }
@@ -108,7 +111,8 @@ final class RedisJobs implements JobQueue, AutoCloseable {
       case "full" -> {
         limits.requireRoom(
             job.principal(), Long.parseLong(answer.get(1)), Long.parseLong(answer.get(2)));
-        throw new IllegalStateException("a queue was full and is not");
+        throw new IllegalStateException(
+            "the script reported a full queue, but no limit is exceeded");
       }
       default -> StoredJob.read(answer.get(1));
     };
@@ -139,9 +143,9 @@ final class RedisJobs implements JobQueue, AutoCloseable {
   }
 
   /**
-   * Takes over a job from elsewhere with all that is known of it, once. One that ran is begun anew.
+   * Imports a job from another backend with its full state. Idempotent. A running job is restarted.
    *
-   * @param key under which it was submitted
+   * @param key the job's deduplication key
    */
   void adopt(Job job, String key) {
     List<Object> arguments =

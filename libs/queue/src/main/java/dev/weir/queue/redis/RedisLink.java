@@ -14,15 +14,15 @@ import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
 /**
- * The client of Redis. It connects on first use and reconnects by itself, so Redis may be down at
+ * The Redis client. It connects on first use and reconnects automatically, so Redis may be down at
  * any time. Thread-safe.
  */
 final class RedisLink implements AutoCloseable {
   private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Above all of Redisson's own timeouts. It sometimes never completes a command whose cluster node
-   * has just died.
+   * Overall response timeout, longer than all of Redisson's own. Redisson sometimes never completes
+   * a command whose cluster node has just died.
    */
   private static final long RESPONSE_SECONDS_MAX = 8;
 
@@ -36,20 +36,20 @@ final class RedisLink implements AutoCloseable {
 
   RedisLink(RedisConfig config) {
     this.config = config;
-    // The braces keep the keys of a warehouse on one server of a Redis Cluster.
+    // The braces are a hash tag, which keeps a warehouse's keys in one Redis Cluster slot.
     this.root = "{" + config.prefix() + "}:";
     this.clientConfig = RedisClients.configure(config);
   }
 
-  /** What a key of this warehouse begins with. */
+  /** Returns the prefix of this warehouse's keys. */
   String root() {
     return root;
   }
 
   /**
-   * Runs a script, which gets {@link #root} as its key.
+   * Runs a Lua script with {@link #root} as its only key.
    *
-   * @return the strings that it returns
+   * @return the strings that the script returns
    * @throws WeirException UNAVAILABLE
    */
   List<String> run(String script, Object... arguments) {
@@ -65,7 +65,8 @@ final class RedisLink implements AutoCloseable {
   }
 
   /**
-   * Waits for a response, even when the thread is interrupted, so that a claimed job is not lost.
+   * Sends a request and waits for the response, even if the thread is interrupted, so that a
+   * claimed job is not lost.
    *
    * @throws WeirException UNAVAILABLE
    */
@@ -87,8 +88,9 @@ final class RedisLink implements AutoCloseable {
   }
 
   /**
-   * Discards a client whose first connection fails: Redisson would keep the master that Sentinel
-   * named at that time, and not watch for a failover until it has reached that master.
+   * Connects, and discards the client if its first connection fails. Redisson would otherwise keep
+   * the master that Sentinel named at that time, and not watch for a failover until it has reached
+   * that master.
    */
   private synchronized RedissonClient connect() {
     RedissonClient connected = client;

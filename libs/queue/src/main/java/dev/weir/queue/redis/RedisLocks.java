@@ -4,9 +4,9 @@ import dev.weir.queue.Locks;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Locks as keys that expire. Thread-safe. */
+/** Implements locks as Redis keys with an expiry. Thread-safe. */
 final class RedisLocks implements Locks {
-  // The deletion lets the script pass at maxmemory, as in jobs.lua.
+  // The initial DEL lets the script run at maxmemory, as in jobs.lua.
   private static final String TAKE =
       "redis.call('DEL', KEYS[1] .. 'none')"
           + " return {redis.call('SET', KEYS[1] .. 'lock:' .. ARGV[1], ARGV[2], 'NX', 'PX', ARGV[3])"

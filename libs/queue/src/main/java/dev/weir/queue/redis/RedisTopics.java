@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 import org.redisson.api.listener.MessageListener;
 import org.redisson.client.codec.StringCodec;
 
-/** Messages through one channel. While Redis is lost, messages are missed. Thread-safe. */
+/**
+ * Delivers messages through one Redis channel. Messages are lost while Redis is unreachable.
+ * Thread-safe.
+ */
 final class RedisTopics implements Topics {
   private static final long START_SECONDS = 10;
 
@@ -25,7 +28,7 @@ final class RedisTopics implements Topics {
   }
 
   /**
-   * Begins to hear what others send, unless it does already. To be called again when it fails.
+   * Subscribes to the channel unless already subscribed. Call it again after a failure.
    *
    * @throws WeirException UNAVAILABLE
    */
@@ -40,7 +43,7 @@ final class RedisTopics implements Topics {
               client
                   .getTopic(channel, StringCodec.INSTANCE)
                   .addListenerAsync(String.class, listener));
-      // From here on Redisson subscribes anew by itself.
+      // From now on Redisson resubscribes automatically.
       listening = true;
     } finally {
       tried.countDown();
@@ -62,7 +65,7 @@ final class RedisTopics implements Topics {
             client.getTopic(channel, StringCodec.INSTANCE).publishAsync(topic + "\n" + message));
   }
 
-  /** Returns when messages that are sent from now on arrive, or Redis does not answer. */
+  /** Subscribes, and waits until the channel subscription is active or has failed. */
   @Override
   public Subscription subscribe(String topic, Consumer<String> listener) {
     Subscription subscription = listeners.subscribe(topic, listener);

@@ -11,7 +11,7 @@ import dev.weir.queue.JobState;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs as jobs.lua answers with them. Pure. */
+/** Parses the JSON representation of a job that {@code jobs.lua} returns. */
 final class StoredJob {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final TypeReference<Map<String, String>> FIELDS = new TypeReference<>() {};
@@ -23,7 +23,7 @@ final class StoredJob {
     try {
       job = JSON.readValue(json, FIELDS);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a job in Redis is not as it was written", e);
+      throw new IllegalStateException("a job stored in Redis is not valid JSON", e);
     }
     return new Job(
         job.get("id"),

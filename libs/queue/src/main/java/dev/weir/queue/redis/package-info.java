@@ -1,4 +1,4 @@
-/** Jobs, locks and messages in Redis. */
+/** Jobs, locks and messages backed by Redis. */
 @NullMarked
 package dev.weir.queue.redis;
 
