@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is shipped as an example is what the code understands. */
+/** Checks that every shipped example parses. */
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../examples");
   private static final Pattern WEIR = Pattern.compile("(?m)^apiVersion: weir[.]dev/");
@@ -33,8 +33,8 @@ class ExamplesTest {
     for (Path file : files) {
       String text = Files.readString(file);
       if (!WEIR.matcher(text).find()) {
-        continue; // A tool's own, such as Flux's; ExamplesIT of module operator holds it against
-        // the tool's schema.
+        continue; // A third-party resource, such as Flux's. ExamplesIT in the operator module
+                  // validates it against that tool's schema.
       }
       for (ParsedResource parsed :
           ResourceParser.parse(EXAMPLES.relativize(file).toString(), text)) {

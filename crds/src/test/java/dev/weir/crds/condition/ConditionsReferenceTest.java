@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever sees a condition finds there what it means and what to do. */
+/** Checks that the reference page documents every condition type and reason. */
 class ConditionsReferenceTest {
   private static final Path PAGE = Path.of("../docs/reference/conditions.md");
   private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| [^|]+ \\| [^|]+ \\|");

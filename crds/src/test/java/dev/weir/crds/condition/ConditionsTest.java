@@ -12,7 +12,7 @@ class ConditionsTest {
   private static final Instant T1 = Instant.parse("2026-01-01T00:01:00Z");
 
   @Test
-  void shouldKeepTheTimeWhileTheStatusStays() {
+  void shouldKeepTheTransitionTimeWhileTheStatusIsUnchanged() {
     // Given
     List<Condition> before =
         new Conditions(List.of(), 1L, T0)
@@ -38,7 +38,7 @@ class ConditionsTest {
   }
 
   @Test
-  void shouldPreferTheNewerGenerationAndDropWhatIsOutdated() {
+  void shouldPreferTheNewerGenerationAndDropOutdatedConditions() {
     // Given
     List<Condition> newer =
         new Conditions(List.of(), 5L, T0)
@@ -58,7 +58,7 @@ class ConditionsTest {
   }
 
   @Test
-  void shouldListThemInOneOrder() {
+  void shouldListConditionsInAFixedOrder() {
     List<Condition> list =
         new Conditions(List.of(), null, T0)
             .holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "")

@@ -25,7 +25,10 @@ class CellStatementTest {
           new Parameter("moment", ParameterType.TIMESTAMP, "2001-02-03T04:05:00Z"),
           new Parameter("wrong", ParameterType.DATE, "yesterday"));
 
-  /** The last of these statements, in cells called {@code cell-1} and so on. */
+  /**
+   * Puts the statements in cells named {@code cell-1}, {@code cell-2} and so on, and returns the
+   * last cell's statement.
+   */
   private static CellStatement last(String... statements) {
     List<Cell> cells =
         IntStream.range(0, statements.length)
@@ -50,7 +53,7 @@ class CellStatementTest {
   }
 
   @Test
-  void shouldGiveValuesTheirTypes() {
+  void shouldConvertParameterValuesToTheirTypes() {
     assertThat(last("$share $all $day $at $moment $wrong").parameters())
         .isEqualTo(
             List.of(
@@ -63,8 +66,8 @@ class CellStatementTest {
   }
 
   @Test
-  void shouldReadCellsAboveByTheirNames() {
-    // Given a cell that reads another, which has comments, lines and a semicolon
+  void shouldReadEarlierCellsByName() {
+    // Given a cell that reads another cell, which has comments, line breaks and a semicolon
     CellStatement read =
         last(
             "SELECT 1 AS n -- one\n, 'a;b' AS t;\n",
@@ -87,14 +90,14 @@ class CellStatementTest {
   }
 
   @Test
-  void shouldPutCellsBehindAWithThatIsThere() {
+  void shouldAddCellsToAnExistingWithClause() {
     assertThat(last("SELECT 1", "-- w\nWITH x AS (SELECT * FROM \"cell-1\") SELECT * FROM x").sql())
         .isEqualTo(
             "-- w\nWITH \"cell-1\" AS (SELECT 1), x AS (SELECT * FROM \"cell-1\") SELECT * FROM x");
   }
 
   @Test
-  void shouldTakeOnlyNamesInThePlaceOfATable() {
+  void shouldResolveCellNamesOnlyInTablePosition() {
     String one = "SELECT 1";
     for (String plain :
         List.of(
@@ -118,7 +121,7 @@ class CellStatementTest {
   }
 
   @Test
-  void shouldRenameACellThatHasTheNameOfAWith() {
+  void shouldRenameACellThatCollidesWithACte() {
     assertThat(
             last(
                     "SELECT 7 n",
@@ -131,7 +134,7 @@ class CellStatementTest {
   }
 
   @Test
-  void shouldReadACellWhereAWithOfItsNameIsOutOfScope() {
+  void shouldReadACellWhereACteOfItsNameIsOutOfScope() {
     assertThat(last("SELECT 7", "WITH cell_1 AS (FROM cell_1 c) FROM cell_1").sql())
         .isEqualTo(
             "WITH \"cell_1 (cell)\" AS (SELECT 7), cell_1 AS (FROM \"cell_1 (cell)\" c) FROM cell_1");
@@ -154,7 +157,7 @@ class CellStatementTest {
   }
 
   @Test
-  void shouldTakeLongTexts() {
+  void shouldHandleLongStringLiterals() {
     String letters = "'" + "x''".repeat(30_000) + "'";
 
     assertThat(last("SELECT " + letters).sql()).endsWith(letters);

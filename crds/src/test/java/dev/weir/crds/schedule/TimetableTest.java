@@ -28,14 +28,14 @@ class TimetableTest {
   }
 
   @Test
-  void shouldReadWhatCrontabReads() {
+  void shouldParseCrontabSyntax() {
     assertThat(times("*/1 * * * *", "2026-01-01T10:00:30+01:00", 2))
         .containsExactly("2026-01-01T10:01+01:00", "2026-01-01T10:02+01:00");
     assertThat(times(" 0  7 * * MON-FRI ", "2026-01-02T07:00+01:00", 1))
         .containsExactly("2026-01-05T07:00+01:00");
     assertThat(times("@weekly", "2026-01-02T07:00+01:00", 1))
         .containsExactly("2026-01-04T00:00+01:00");
-    // Both days are named: either will do
+    // If both day of month and day of week are set, either may match
     assertThat(times("0 0 13 * 5", "2026-01-02T07:00+01:00", 3))
         .containsExactly(
             "2026-01-09T00:00+01:00", "2026-01-13T00:00+01:00", "2026-01-16T00:00+01:00");
@@ -63,7 +63,7 @@ class TimetableTest {
   }
 
   @Test
-  void shouldCountAPeriodFrom1970() {
+  void shouldAlignIntervalsToTheEpoch() {
     assertThat(times("@every 5m", "2026-01-01T10:03+01:00", 2))
         .containsExactly("2026-01-01T10:05+01:00", "2026-01-01T10:10+01:00");
     assertThat(times("@every 1h30m", "2026-01-01T01:00+01:00", 1))
@@ -71,7 +71,7 @@ class TimetableTest {
   }
 
   @Test
-  void shouldRunRightAfterATimeThatTheClocksSkip() {
+  void shouldRunRightAfterATimeSkippedByDaylightSaving() {
     assertThat(times("30 2 * * *", "2026-03-28T12:00+01:00", 2))
         .containsExactly("2026-03-29T03:00+02:00", "2026-03-30T02:30+02:00");
     assertThat(times("*/30 * * * *", "2026-03-29T01:15+01:00", 3))
@@ -80,10 +80,10 @@ class TimetableTest {
   }
 
   @Test
-  void shouldRunOnceAtATimeThatTheClocksShowTwice() {
+  void shouldRunOnceAtATimeRepeatedByDaylightSaving() {
     assertThat(times("30 2 * * *", "2026-10-25T00:00+02:00", 2))
         .containsExactly("2026-10-25T02:30+02:00", "2026-10-26T02:30+01:00");
-    // Also when it is asked in the second of these hours
+    // Also when starting from the second occurrence of the hour
     assertThat(times("30 2 * * *", "2026-10-25T02:10+01:00", 1))
         .containsExactly("2026-10-26T02:30+01:00");
     assertThat(times("0 * * * *", "2026-10-25T01:00+02:00", 3))
@@ -95,28 +95,28 @@ class TimetableTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "61 * * * *     | minute \"61\" makes no sense",
-        "0 25 * * *     | hour \"25\" makes no sense",
-        "0 0 L * *      | day of month \"L\" makes no sense",
-        "0 0 1 Smarch * | month \"Smarch\" makes no sense",
-        "0 0 * * 1-9    | day of week \"1-9\" makes no sense",
-        "*/0 * * * *    | minute \"*/0\" makes no sense",
-        "0 7 * *        | \"0 7 * *\" has 4 fields",
-        "daily          | \"daily\" has 1 field",
-        "0 0 30 2 *     | day of month \"30\" never comes in month \"2\"",
-        "@every 5       | \"@every 5\" names no time from a minute to a year",
-        "@every 5s      | \"@every 5s\" names no time from a minute to a year",
+        "61 * * * *     | minute \"61\" is not valid",
+        "0 25 * * *     | hour \"25\" is not valid",
+        "0 0 L * *      | day of month \"L\" is not valid",
+        "0 0 1 Smarch * | month \"Smarch\" is not valid",
+        "0 0 * * 1-9    | day of week \"1-9\" is not valid",
+        "*/0 * * * *    | minute \"*/0\" is not valid",
+        "0 7 * *        | cron expression \"0 7 * *\" has 4 fields",
+        "daily          | cron expression \"daily\" has 1 field",
+        "0 0 30 2 *     | day of month \"30\" never occurs in month \"2\"",
+        "@every 5       | \"@every 5\" is not an interval between one minute and one year",
+        "@every 5s      | \"@every 5s\" is not an interval between one minute and one year",
       })
-  void shouldNameWhatMakesNoSense(String cron, String message) {
+  void shouldNameTheInvalidField(String cron, String message) {
     assertThatThrownBy(() -> Timetable.parse(cron, VIENNA))
         .isInstanceOf(WeirException.class)
         .hasMessage(message);
   }
 
   @Test
-  void shouldRefuseATimeZoneThatThereIsNot() {
+  void shouldRejectAnUnknownTimeZone() {
     assertThatThrownBy(() -> Timetable.of(new Schedule("0 7 * * *", "Europe/Wien")))
         .isInstanceOf(WeirException.class)
-        .hasMessage("\"Europe/Wien\" is no time zone");
+        .hasMessage("\"Europe/Wien\" is not a valid time zone");
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The CRD YAML as the code says it now, by file name. */
+/** Generates the CRD YAML files from the current code, by file name. */
 final class CrdFiles {
 
   private CrdFiles() {}
@@ -51,15 +51,15 @@ final class CrdFiles {
     return files;
   }
 
-  /** A word that older YAML, which kubectl and Helm read, takes for true or false, as a text. */
+  /** Quotes words that YAML 1.1, as read by kubectl and Helm, would parse as booleans. */
   private static String quoted(String yaml) {
     return yaml.replaceAll("(?m)^( *- )([yYnN])$", "$1\"$2\"");
   }
 
   /**
-   * What the generator has no annotation for: a mandatory spec, its summary, order of columns, and
-   * the status of what nobody has looked at. Tools that follow kstatus take a resource without
-   * conditions for ready, and one whose generation was not observed for what it is.
+   * Adds what the generator has no annotations for: a required spec, its summary, the column order,
+   * and a default status for unreconciled resources. Without that default, tools that follow
+   * kstatus would treat a resource with no conditions or observed generation as ready.
    */
   private static CustomResourceDefinition complete(CustomResourceDefinition crd) {
     Kind kind = Kind.find(crd.getSpec().getNames().getKind()).orElseThrow();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds what is generated from the code against what is in the repository. */
+/** Checks that the generated files in the repository match the code. */
 class GeneratedFilesTest {
   private static final boolean UPDATE = Boolean.getBoolean("weir.update");
   private static final Path CRDS = Path.of("generated");
@@ -30,7 +30,7 @@ class GeneratedFilesTest {
   }
 
   @Test
-  void shouldHoldTheCrdsThatTheCodeDescribes() throws IOException {
+  void shouldMatchTheCrdsGeneratedFromTheCode() throws IOException {
     // Given
     if (UPDATE) {
       Files.createDirectories(CRDS);
@@ -53,7 +53,7 @@ class GeneratedFilesTest {
   }
 
   @Test
-  void shouldHoldTheReferencePageThatTheCrdsDescribe() throws IOException {
+  void shouldMatchTheReferencePageGeneratedFromTheCrds() throws IOException {
     // Given
     String page = ReferencePage.of(wanted);
     if (UPDATE) {

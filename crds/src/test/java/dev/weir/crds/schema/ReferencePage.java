@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The reference page, from the descriptions in the CRDs. */
+/** Generates the resource reference page from the descriptions in the CRDs. */
 final class ReferencePage {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
@@ -21,7 +21,7 @@ final class ReferencePage {
 
   private ReferencePage() {}
 
-  /** The page for CRDs by file name. */
+  /** Renders the page for CRDs keyed by file name. */
   static String of(Map<String, String> crds) throws IOException {
     ReferencePage reference = new ReferencePage();
     reference.head();
@@ -37,12 +37,12 @@ final class ReferencePage {
         """
         # Resources
 
-        <!-- Made from the CRDs by GeneratedFilesTest; do not edit. See crds/README.md. -->
+        <!-- Generated from the CRDs by GeneratedFilesTest; do not edit. See crds/README.md. -->
 
         Every kind belongs to `%s` and is namespaced. A required field is marked with `*`. A rule is checked by
-        the API server and by the laptop alike.
+        the API server and in standalone mode alike.
 
-        | kind | short | what it is |
+        | kind | short names | description |
         | --- | --- | --- |
         """
             .formatted(ApiGroup.API_VERSION));
@@ -94,7 +94,7 @@ final class ReferencePage {
                   value.has("default") ? "`" + value.get("default").asText() + "`" : "",
                   escape(value.path("description").asText())));
       if (at.equals("status.conditions")) {
-        continue; // the shape that Kubernetes gives them; the same in every kind
+        continue; // Conditions have the standard Kubernetes format in every kind.
       }
       fields(at, value);
       fields(at + "[]", value.path("items"));

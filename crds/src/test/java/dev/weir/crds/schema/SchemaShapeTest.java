@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What holds for the schema of every kind. */
+/** Checks invariants of the schemas of all kinds. */
 class SchemaShapeTest {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
 
@@ -71,7 +71,7 @@ class SchemaShapeTest {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
-  void shouldBoundEveryListSoThatTheApiServerCanPriceItsRules(Kind kind) throws IOException {
+  void shouldBoundEveryListSoThatTheApiServerCanEstimateRuleCosts(Kind kind) throws IOException {
     List<String> unbounded = new ArrayList<>();
     collectUnbounded(
         "spec", version(kind).at("/schema/openAPIV3Schema/properties/spec"), unbounded);
@@ -93,10 +93,11 @@ class SchemaShapeTest {
   }
 
   /**
-   * The API server fills in defaults; if a constructor filled in others, each apply would write.
+   * The API server fills in defaults. If a constructor used different defaults, every apply would
+   * cause a write.
    */
   @Test
-  void shouldPutTheSameDefaultsInAsTheSchema() throws IOException {
+  void shouldApplyTheSameDefaultsAsTheSchema() throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(FIXTURES)) {
       files = all.filter(file -> file.getFileName().toString().matches("valid-.*yaml")).toList();

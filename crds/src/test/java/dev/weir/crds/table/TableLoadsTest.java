@@ -40,7 +40,7 @@ class TableLoadsTest {
   }
 
   @Test
-  void shouldFillAnEmptyTableFileByFile() {
+  void shouldLoadAnEmptyTableFileByFile() {
     // Given
     TableSpec spec = spec("a.parquet", "b.csv.gz", "c.ndjson");
 
@@ -58,18 +58,18 @@ class TableLoadsTest {
   }
 
   @Test
-  void shouldNeverAddToWhatSomebodyElseWrote() {
+  void shouldNotLoadIntoATableWithOtherRows() {
     assertThat(TableLoads.pending(spec("a.parquet"), status(7))).isEmpty();
   }
 
   @Test
-  void shouldAskForTheFormatWhenTheNameDoesNotSay() {
+  void shouldRequireAFormatForAnUnknownExtension() {
     assertThatThrownBy(() -> TableLoads.pending(spec("a.data"), status(0)))
         .isInstanceOf(WeirException.class);
   }
 
   @Test
-  void shouldUnderstandEveryKindOfPlace() {
+  void shouldParseEveryKindOfLocation() {
     assertThat(LoadLocation.parse("npm:@a/b@1.2.3/data/x.csv"))
         .isEqualTo(new LoadLocation.NpmFile("@a/b", "1.2.3", "data/x.csv"));
     assertThat(LoadLocation.parse("bucket:in/x.csv"))
@@ -84,7 +84,7 @@ class TableLoadsTest {
         "npm:x@^1.0.0/a", "npm:x@1/a", "npm:x@1.0.0", "npm:x@1.0.0/../../a", "bucket:", "bucket:/a",
         "bucket:a/../b", "/etc/passwd", "a/../../b", "file:///etc/passwd", "http://h/a", "a\\b"
       })
-  void shouldRefuseWhatLeadsElsewhere(String source) {
+  void shouldRejectInvalidOrEscapingSources(String source) {
     assertThatThrownBy(() -> LoadLocation.parse(source)).isInstanceOf(WeirException.class);
   }
 }

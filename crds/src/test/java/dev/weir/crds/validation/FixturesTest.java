@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The verdict on every fixture is the one that is written in it. */
+/** Checks that validating each fixture yields exactly the problems that it declares. */
 class FixturesTest {
   private static final Path FOLDER = Path.of("src/test/resources/fixtures");
   private static final String EXPECT = "# expect: ";

@@ -20,9 +20,9 @@ import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.ScalarEvent;
 
 /**
- * What is shipped or printed means the same to everybody. kubectl and Helm read YAML 1.1, in which
- * {@code y}, {@code no} and {@code on} without quotes are truth values, as keys of maps too; here
- * they are texts.
+ * Checks that shipped and printed YAML is unambiguous. kubectl and Helm read YAML 1.1, in which
+ * unquoted {@code y}, {@code no} and {@code on} are booleans, even as map keys, whereas Weir means
+ * them as strings.
  */
 class PortableYamlTest {
   private static final Pattern AMBIGUOUS = Pattern.compile("(?i:y|n|yes|no|on|off)");
@@ -52,12 +52,12 @@ class PortableYamlTest {
 
   @ParameterizedTest
   @MethodSource("shipped")
-  void shouldQuoteWordsThatOthersTakeForTruthValues(Path file) throws IOException {
+  void shouldQuoteWordsThatYaml11ReadsAsBooleans(Path file) throws IOException {
     assertThat(ambiguous(Files.readString(file))).isEmpty();
   }
 
   @Test
-  void shouldPrintResourcesSo() {
+  void shouldQuoteAmbiguousWordsInPrintedResources() {
     Dashboard dashboard =
         (Dashboard)
             ResourceParser.parse(

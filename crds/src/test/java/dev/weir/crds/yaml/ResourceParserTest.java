@@ -74,7 +74,7 @@ class ResourceParserTest {
   }
 
   @Test
-  void shouldNameFileDocumentLinePathAndWhatWasMeant() {
+  void shouldReportFileDocumentLinePathAndSuggestion() {
     // Given
     String text = TABLE + "---\n" + DASHBOARD.replace("type: BigNumber", "tpye: BigNumber");
 
@@ -109,9 +109,9 @@ class ResourceParserTest {
     assertThat(problems)
         .extracting(problem -> problem.path() + ": " + problem.message())
         .containsExactlyInAnyOrder(
-            "spec.rowGroupRows: given twice",
+            "spec.rowGroupRows: duplicate key",
             "spce: unknown field",
-            "spec.columns[0].nullable: is text, not true or false",
+            "spec.columns[0].nullable: is a string, not a boolean",
             "spec.rowGroupRows: 5 is less than 2048",
             "spec.primaryKey: missing");
   }
@@ -119,12 +119,12 @@ class ResourceParserTest {
   @Test
   void shouldRefuseUnknownKindAndVersion() {
     assertProblem(TABLE.replace("kind: Table", "kind: Tabel"), "kind", "did you mean \"Table\"?");
-    assertProblem(TABLE.replace("v1alpha1", "v1"), "apiVersion", "write weir.dev/v1alpha1");
+    assertProblem(TABLE.replace("v1alpha1", "v1"), "apiVersion", "use weir.dev/v1alpha1");
     assertProblem("- 1\n", "", "");
   }
 
   @Test
-  void shouldAskForQuotesWhereYamlMakesTextAnotherType() {
+  void shouldSuggestQuotesWhenYamlParsesAStringAsAnotherType() {
     assertProblem(DASHBOARD.replace("title: Delays", "title: on"), "spec.title", "quotes");
     assertProblem(DASHBOARD.replace("title: Delays", "title: 2001"), "spec.title", "quotes");
   }
@@ -138,19 +138,21 @@ class ResourceParserTest {
     // Then
     assertThat(problems)
         .extracting(Problem::text)
-        .contains("b.json, document 1, line 1: kind: given twice; keep one of them");
+        .contains("b.json, document 1, line 1: kind: duplicate key; remove all but one occurrence");
   }
 
   @Test
-  void shouldSayWhereTextIsNotYamlOrJson() {
+  void shouldReportTheLocationOfASyntaxError() {
     assertThat(ResourceParser.inspect("a", "kind: Table\n  spec: [").problems())
         .singleElement()
         .satisfies(
-            problem -> assertThat(problem.text()).startsWith("a, document 1, line 2: not YAML"));
+            problem ->
+                assertThat(problem.text()).startsWith("a, document 1, line 2: invalid YAML"));
     assertThat(ResourceParser.inspect("a", "{\n\"kind\": }").problems())
         .singleElement()
         .satisfies(
-            problem -> assertThat(problem.text()).startsWith("a, document 1, line 2: not JSON"));
+            problem ->
+                assertThat(problem.text()).startsWith("a, document 1, line 2: invalid JSON"));
   }
 
   @Test
@@ -172,7 +174,7 @@ class ResourceParserTest {
   }
 
   @Test
-  void shouldThrowOneErrorThatListsAll() {
+  void shouldThrowOneErrorThatListsAllProblems() {
     assertThatThrownBy(() -> ResourceParser.parse("t.yaml", TABLE.replace("spec:", "sepc:")))
         .isInstanceOfSatisfying(
             WeirException.class,

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 
-/** Content of an earlier release gains no permissions when it gets authors. */
+/** Checks that the migration that adds authors gives existing content no additional permissions. */
 class AuthorMigrationIT {
   @Test
   void shouldMakeTheOwnerAndTheLastEditorAuthors() throws SQLException {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The laptop's database. */
+/** Runs the contract against the embedded H2 database of standalone mode. */
 class H2MetadataIT extends MetadataContractTest {
   @TempDir Path folder;
 
@@ -29,7 +29,7 @@ class H2MetadataIT extends MetadataContractTest {
   }
 
   @Test
-  void shouldOutliveAThreadThatIsInterrupted() throws InterruptedException {
+  void shouldSurviveAThreadInterrupt() throws InterruptedException {
     // Given
     AuditRepository audit = new AuditRepository(database);
 
@@ -60,7 +60,7 @@ class H2MetadataIT extends MetadataContractTest {
   }
 
   @Test
-  void shouldRefuseADatabaseThatIsDamaged() throws IOException {
+  void shouldRejectACorruptDatabase() throws IOException {
     // Given
     Path other = Files.createDirectory(folder.resolve("other"));
     Files.write(other.resolve("web.mv.db"), new byte[100_000]);
@@ -71,7 +71,7 @@ class H2MetadataIT extends MetadataContractTest {
 
   @Test
   void shouldRefuseADatabaseOfANewerVersion() throws SQLException {
-    // Given a schema that a later version of Weir has brought further
+    // Given a schema that a later version of Weir has migrated
     Path other = folder.resolve("newer");
     MetadataDatabase.open(DatabaseConfig.onDisk(other)).close();
     try (Connection connection =
@@ -91,7 +91,7 @@ class H2MetadataIT extends MetadataContractTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"jdbc:sqlite:x", "jdbc:mysql://x/y"})
-  void shouldRefuseADatabaseOfAnotherKind(String url) {
+  void shouldRejectAnUnsupportedDatabaseProduct(String url) {
     assertThatThrownBy(() -> MetadataDatabase.open(new DatabaseConfig(url, null, "pw", null, 1)))
         .isInstanceOfSatisfying(
             WeirException.class,

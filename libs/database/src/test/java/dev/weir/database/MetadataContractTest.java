@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every metadata database must do, whichever it is. */
+/** The contract that every supported metadata database must satisfy. */
 abstract class MetadataContractTest {
   private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), true);
   private static final Caller BOB = new Caller("default", "bob", "Bob", List.of(), false);
@@ -30,7 +30,7 @@ abstract class MetadataContractTest {
 
   protected MetadataDatabase database;
 
-  /** The same database each time within one test. */
+  /** Opens the database. Repeated calls within one test open the same database. */
   protected abstract MetadataDatabase open();
 
   @BeforeEach
@@ -44,8 +44,8 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepContentWhole() {
-    // Given text beyond any VARCHAR, with characters of every length in UTF-8
+  void shouldRoundTripLargeUnicodeContent() {
+    // Given text longer than any VARCHAR, with UTF-8 characters of every byte length
     String resource = "{\"text\": \"aé日🙂\"}" + " ".repeat(2_000_000);
     StoredContent content = content(1, resource, List.of("default.flights", "x.\"y\""));
 
@@ -64,7 +64,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepTheLastResultOfEachCellUntilThereIsNoRoom() {
+  void shouldStoreTheLatestResultOfEachCellUpToTheSizeLimit() {
     // Given
     NotebookResultRepository results = new NotebookResultRepository(database);
     String half = "x".repeat(NotebookResultRepository.LETTERS_MAX / 2);
@@ -95,7 +95,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepTheLastVersionsWithWhoSavedThem() {
+  void shouldRetainRecentVersionsWithTheirAuthors() {
     // Given
     ContentVersionRepository versions = new ContentVersionRepository(database);
     int last = ContentVersionRepository.VERSIONS_MAX + 2;
@@ -131,7 +131,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepStarsOfEachPrincipal() {
+  void shouldStoreStarsPerPrincipal() {
     marks().addFavourite(BOB, ContentKind.TABLE, "default.flights", 1);
     marks().addFavourite(BOB, ContentKind.TABLE, "default.flights", 2);
     marks().addFavourite(ADA, ContentKind.DASHBOARD, "x", 3);
@@ -144,14 +144,14 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldAddUpEachUseOfATableOnce() {
+  void shouldCountEachTableUseOnce() {
     // Given
     TableUseRepository uses = new TableUseRepository(database);
     Origin board = new Origin(Origin.Kind.DASHBOARD, "default/on-time", "days");
     TableUse first = use(1, Origin.of(Origin.Kind.CONSOLE), List.of("s.a"), List.of());
     TableUse second = use(2, board, List.of("s.a", "s.b"), List.of());
 
-    // When the same log is told twice, as by two web servers
+    // When the same log is added twice, as by two web servers
     uses.add(new TableUseLog("log", List.of(first)), 0);
     uses.add(new TableUseLog("log", List.of(first)), 0);
     uses.add(new TableUseLog("log", List.of(second)), 1);
@@ -172,7 +172,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKnowWhatTablesAreMadeOf() {
+  void shouldRecordTableLineage() {
     // Given
     TableUseRepository uses = new TableUseRepository(database);
     DerivationRepository derivations = new DerivationRepository(database);
@@ -200,7 +200,7 @@ abstract class MetadataContractTest {
             new StoredDerivation(
                 "s.b", "s.a", Map.of("x", List.of("p", "q")), "SELECT 1", "ada", 1_002));
 
-    // When another table is renamed to it
+    // When another table is renamed to this table's name
     Derivation next = made("s.next", true, "s.d", Map.of());
     uses.add(
         new TableUseLog(
@@ -214,7 +214,7 @@ abstract class MetadataContractTest {
                     List.of(Derivation.renamed("s.next", "s.b"))))),
         4);
 
-    // Then it is made of something else, and the view still of it
+    // Then the table has the other table's sources, and the view still depends on it
     assertThat(derivations.listSources("default", List.of("s.b", "s.next"), 10))
         .extracting(StoredDerivation::source)
         .containsExactly("s.d");
@@ -290,7 +290,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldForgetTheOldestVisits() {
+  void shouldDeleteTheOldestVisits() {
     // When
     int visits = MarkRepository.VISITS_MAX + 5;
     IntStream.range(0, visits)
@@ -305,7 +305,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldForgetSessionsThatExpiredOrAreTooMany() {
+  void shouldDeleteExpiredAndExcessSessions() {
     // Given
     SessionRepository sessions = new SessionRepository(database);
     sessions.insert(new StoredSession("old", "default", "bob", "sealed", 1, 10));
@@ -325,7 +325,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepTheAuditLogAndForgetWhatIsTooOld() {
+  void shouldDeleteAuditEntriesPastTheRetention() {
     // Given
     AuditRepository audit = new AuditRepository(database);
     insert(audit, new AuditEntry("default", 1, "ada", "apply", "x".repeat(700), "OK"));
@@ -346,8 +346,8 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldPageTheAuditLogInItsOrder() {
-    // Given more entries in a millisecond than a page has, and some of nobody
+  void shouldPageTheAuditLogInOrder() {
+    // Given more entries in one millisecond than fit on a page, some of them anonymous
     AuditRepository audit = new AuditRepository(database);
     for (int i = 0; i < 25; i++) {
       String tenant = i % 5 == 0 ? AuditRepository.NOBODYS_TENANT : "default";
@@ -377,7 +377,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepSoManyEntriesOfATenantAndFewerOfNobody() {
+  void shouldLimitAuditEntriesPerTenantAndAnonymousEntriesMore() {
     // Given
     AuditRepository audit = new AuditRepository(database, 50);
     insert(audit, new AuditEntry("other", 1, "eve", "apply", "kept", "OK"));
@@ -404,7 +404,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepWhatPeopleWriteTogether() {
+  void shouldStoreCollaborativeEdits() {
     // Given a notebook, and a document that is larger than any VARBINARY
     ContentKey key = new ContentKey("default", ContentKind.NOTEBOOK, "late");
     contents().insert(notebook(key, 1), "ada");
@@ -427,7 +427,7 @@ abstract class MetadataContractTest {
     assertThat(documents.listUnsaved())
         .containsExactly(new UnsavedNotebook("default", "late", 2, "bob"));
 
-    // When it is stored with the notebook, or not at all
+    // When the save is recorded in the notebook's transaction
     StoredBeside saved = NotebookDocumentRepository.saved(written, new byte[] {3});
     assertThat(contents().replace(notebook(key, 3), "ada", saved)).isFalse();
     assertThat(documents.listUnsaved()).hasSize(1);
@@ -441,7 +441,7 @@ abstract class MetadataContractTest {
     assertThat(documents.findProgress("default", "late"))
         .contains(new NotebookDocumentRepository.Progress("one", 2, false));
 
-    // When somebody stores the notebook past it
+    // When the notebook is changed outside the document
     contents().replace(notebook(key, 3), "eve");
     assertThat(documents.findProgress("default", "late").orElseThrow().changed()).isTrue();
     assertThat(documents.take(written, 3, "eve", new byte[] {4}, new byte[] {5})).isFalse();
@@ -458,7 +458,7 @@ abstract class MetadataContractTest {
   }
 
   @Test
-  void shouldKeepOneVersionOfWhatIsTypedInAFewMinutes() {
+  void shouldMergeAutosavesWithinAFewMinutesIntoOneVersion() {
     // Given
     ContentKey key = new ContentKey("default", ContentKind.NOTEBOOK, "typed");
     contents().insert(notebook(key, 1), "ada");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A cluster's database: a real server. */
+/** Runs the contract against a real PostgreSQL server. */
 class PostgresMetadataIT extends MetadataContractTest {
   private static EmbeddedPostgres server;
 
@@ -31,7 +31,7 @@ class PostgresMetadataIT extends MetadataContractTest {
     server.close();
   }
 
-  /** Each test begins with nothing; the contract opens the database afterwards. */
+  /** Starts each test with an empty database, which the contract then opens. */
   @Override
   @BeforeEach
   void openDatabase() {
@@ -56,13 +56,13 @@ class PostgresMetadataIT extends MetadataContractTest {
   }
 
   @Test
-  void shouldNotSayThePasswordWhenItIsRefused() {
+  void shouldNotRevealThePasswordWhenLoginFails() {
     assertThatThrownBy(() -> MetadataDatabase.open(config("nobody", server.getPort())))
         .isInstanceOfSatisfying(WeirException.class, e -> assertRefusal(e));
   }
 
   @Test
-  void shouldSayThatNobodyAnswers() {
+  void shouldReportAnUnreachableServer() {
     int port = TestingPorts.findFree();
     assertThatThrownBy(() -> MetadataDatabase.open(config("postgres", port)))
         .isInstanceOfSatisfying(WeirException.class, e -> assertRefusal(e));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that proves itself by an authority that nobody else knows. */
+/** Tests TLS to a PostgreSQL server whose certificate has a private CA. */
 class PostgresTlsIT {
   private static final String PASSWORD = "of-the-key-store";
 
@@ -51,7 +51,7 @@ class PostgresTlsIT {
     server.close();
   }
 
-  /** Signed by itself, and good for loopback. */
+  /** Generates a self-signed certificate that is valid for the loopback address. */
   private static KeyStore newKeys(String name) throws Exception {
     Path store = folder.resolve(name + ".p12");
     Process made =
@@ -105,7 +105,7 @@ class PostgresTlsIT {
   }
 
   @Test
-  void shouldSpeakTlsWithWhoProvesItself() {
+  void shouldConnectOverTlsToATrustedServer() {
     try (MetadataDatabase database = MetadataDatabase.open(config(authority))) {
       boolean secure =
           database.transact(
@@ -122,7 +122,7 @@ class PostgresTlsIT {
   }
 
   @Test
-  void shouldNotSpeakWithWhoProvesItselfByAnother() throws Exception {
+  void shouldRejectAServerWithAnUntrustedCertificate() throws Exception {
     Path another = certificate(newKeys("another"), "another");
 
     assertThatThrownBy(() -> MetadataDatabase.open(config(another)))
@@ -131,7 +131,7 @@ class PostgresTlsIT {
   }
 
   @Test
-  void shouldSayWhereItDoesNotKnowHow() {
+  void shouldRejectACustomCaForH2() {
     assertThatThrownBy(
             () ->
                 MetadataDatabase.open(

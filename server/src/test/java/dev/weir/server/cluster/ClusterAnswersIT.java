@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A gateway with three compute nodes answers as one process does. */
+/** Checks that a gateway with three compute nodes returns the same results as a single process. */
 @Timeout(300)
 class ClusterAnswersIT {
   private static final Caller BOB = new Caller("default", "bob", "Bob", List.of("clerk"), false);
@@ -165,12 +165,12 @@ class ClusterAnswersIT {
         "EXPLAIN SELECT region, sum(amount) FROM orders WHERE id < 3000 GROUP BY 1",
         "EXPLAIN PIPELINE SELECT region, sum(amount) FROM orders GROUP BY 1"
       })
-  void shouldAnswerAndCountTheSame(String sql) {
+  void shouldReturnTheSameRowsAndStatistics(String sql) {
     assertSame(request(sql));
   }
 
   @Test
-  void shouldExplainWhatRanTheSameButForItsTimes() {
+  void shouldReturnTheSameExplainAnalyzeExceptForTimings() {
     String sql =
         "EXPLAIN ANALYZE SELECT region, sum(amount) FROM orders WHERE id < 3000 GROUP BY 1";
 
@@ -186,7 +186,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldShowTheThreadsThatWereAskedFor() {
+  void shouldShowTheConfiguredThreadCount() {
     String sql = "EXPLAIN PIPELINE SELECT count(*) FROM orders";
     for (QueryGateway gateway : List.of(remote(), single())) {
       var unused = gateway.run(asBob("SET max_threads = 7"));
@@ -219,7 +219,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldTakeParametersOfEveryType() {
+  void shouldAcceptParametersOfEveryType() {
     assertSame(
         with(
             "SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?",
@@ -245,7 +245,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldCutAtTheRowLimit() {
+  void shouldTruncateAtTheRowLimit() {
     QueryHandle far = remote().run(with("SELECT id FROM orders ORDER BY id", List.of(), null, 3));
 
     assertThat(json(far)).isEqualTo("[[0],[1],[2]]");
@@ -253,7 +253,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldFilterLikeADashboard() {
+  void shouldApplyDashboardFilters() {
     assertSame(
         request("SELECT count(*), sum(amount) FROM orders")
             .withFilters(
@@ -265,7 +265,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldShowEveryoneWhatTheyMaySee() {
+  void shouldEnforceEachUsersPolicy() {
     String sql = "SELECT region, count(*), max(amount) FROM orders GROUP BY 1 ORDER BY 1";
 
     assertSame(asBob(sql));
@@ -277,7 +277,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldReadThePast() throws Exception {
+  void shouldSupportTimeTravel() throws Exception {
     cluster.run("CREATE TABLE states PRIMARY KEY (id) AS SELECT 1 AS id, 'old' AS s");
     String snapshot =
         cluster.run("SELECT * FROM states").status().stats().tables().getFirst().snapshotId();
@@ -306,7 +306,7 @@ class ClusterAnswersIT {
         "SELECT read_csv('/etc/passwd')",
         "SELECT error('on purpose')",
       })
-  void shouldFailTheSame(String sql) {
+  void shouldFailWithTheSameErrors(String sql) {
     assertFailsTheSame(request(sql));
   }
 
@@ -331,7 +331,7 @@ class ClusterAnswersIT {
         "SELECT 1 AS a, 'x' AS b",
         "INSERT INTO orders VALUES (1, 'a', 2)"
       })
-  void shouldDescribeTheSame(String sql) {
+  void shouldReturnTheSameDescriptions(String sql) {
     assertThat(remote().describe(request(sql))).isEqualTo(single().describe(request(sql)));
   }
 
@@ -372,7 +372,7 @@ class ClusterAnswersIT {
   }
 
   @Test
-  void shouldAnswerFromItsCacheOnceANodeHasAnswered() {
+  void shouldServeARepeatedQueryFromTheGatewayCache() {
     String sql = "SELECT count(*) AS cached FROM orders WHERE id > 17";
     QueryHandle first = cluster.run(sql);
 

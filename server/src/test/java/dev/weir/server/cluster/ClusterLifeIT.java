@@ -39,17 +39,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that come, go, leave in order and die, under queries. */
+/** Tests queries while compute nodes join, shut down gracefully and crash. */
 @Timeout(300)
 class ClusterLifeIT {
   private static final String ENDLESS =
       "SELECT count(*) FROM range(1000000) a, range(1000000) b WHERE hash(a.range + b.range) = 3";
 
-  /** A good part of a second of work on an idle machine. */
+  /** A query that runs for most of a second on an idle machine. */
   private static final String LONG =
       "SELECT count(*) FROM range(20000) a, range(12000) b WHERE (a.range + b.range) % 7 = 3";
 
-  /** The same by less work. */
+  /** A cheaper query with the same result. */
   private static final String SHORT =
       "SELECT sum(a.n * b.n)::BIGINT FROM"
           + " (SELECT range % 7 AS rest, count(*) AS n FROM range(20000) GROUP BY 1) a,"
@@ -123,8 +123,8 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldHoldAQueryUntilANodeComesAndReadWhatWasPinnedBefore() throws Exception {
-    // Given a cluster without nodes; what writes needs none
+  void shouldQueueAQueryUntilANodeJoinsAndReadThePinnedSnapshot() throws Exception {
+    // Given a cluster without nodes; writes do not need one
     cluster.run("CREATE TABLE t PRIMARY KEY (id) AS SELECT range AS id FROM range(10)");
     assertThat(demand()).isEqualTo(new Demand("default", 0, 0, 0, 0));
 
@@ -156,7 +156,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldSayWhyAHeldQueryCameToItsDeadline() {
+  void shouldExplainWhyAQueuedQueryTimedOut() {
     WeirException late = failure(() -> cluster.gateway().gateway().run(within("SELECT 1", 100)));
 
     assertThat(late.code()).isEqualTo(ErrorCode.DEADLINE_EXCEEDED);
@@ -164,7 +164,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldRefuseClustersThatAreNotThereAndHoldForThoseThatAre() throws Exception {
+  void shouldRejectUnknownClustersAndQueueForKnownOnes() throws Exception {
     QueryRequest plain = request("SELECT 1");
     for (String name : List.of("nowhere", "other")) {
       QueryRequest named =
@@ -190,7 +190,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldRunASpooledQueryAgainWhenItsNodeIsKilled() throws Exception {
+  void shouldRetryASpooledQueryWhenItsNodeIsKilled() throws Exception {
     Process killed = cluster.process("killed");
     try {
       await(() -> listed().contains("killed"));
@@ -209,7 +209,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldSayThatAStreamBrokeOffInTheMiddle() throws Exception {
+  void shouldReportAStreamThatBreaksMidway() throws Exception {
     Process killed = cluster.process("killed");
     try {
       await(() -> listed().contains("killed"));
@@ -230,13 +230,13 @@ class ClusterLifeIT {
       dead.countDown();
 
       assertThat(stream.get().code()).isEqualTo(ErrorCode.UNAVAILABLE);
-      assertThat(stream.get()).hasMessageContaining("in the middle of the result");
+      assertThat(stream.get()).hasMessageContaining("while the result was being streamed");
     } finally {
       killed.destroyForcibly();
     }
   }
 
-  /** Takes one batch and waits. */
+  /** A sink that accepts one batch and then blocks. */
   private record WaitingSink(CountDownLatch first, CountDownLatch dead) implements BatchSink {
     @Override
     public void start(Schema schema) {}
@@ -253,12 +253,12 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldLeaveInOrder() throws Exception {
+  void shouldShutDownGracefully() throws Exception {
     ComputeNode leaving = cluster.compute("leaving");
     QueryHandle query = submit(LONG);
     await(() -> query.status().state() == QueryState.RUNNING);
 
-    // When it is closed while it runs a query
+    // When the node is closed while it runs a query
     FutureTask<Boolean> closed =
         new FutureTask<>(
             () -> {
@@ -267,7 +267,7 @@ class ClusterLifeIT {
             });
     Thread.ofPlatform().start(closed);
 
-    // Then others go elsewhere, and the query comes to its end where it is
+    // Then new queries go to another node, and the running query finishes on this one
     node("staying");
     assertThat(json(cluster.run("SELECT 1 AS while_it_leaves"))).isEqualTo("[[1]]");
     assertThat(query.await().error()).isNull();
@@ -301,7 +301,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldFreeTheNodeWhenTheClientGoesAway() throws Exception {
+  void shouldFreeTheNodeWhenTheClientDisconnects() throws Exception {
     ComputeNode node = node("a");
     BatchSink broken =
         new BatchSink() {
@@ -325,12 +325,12 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldRunAsManyAsTheNodesTake() throws Exception {
+  void shouldRunAsManyQueriesAsTheNodesHaveSlots() throws Exception {
     ComputeNode a = node("a");
     ComputeNode b = node("b");
     List<QueryHandle> queries = new ArrayList<>();
     int most = 2 * TestingCluster.RUNNING_MAX;
-    // The same tables (none) for all of them, yet no node gets them all.
+    // All queries read the same tables (none), yet they are spread across the nodes.
     for (int i = 0; i <= most; i++) {
       queries.add(submit(ENDLESS + " OR a.range = -" + (i + 1)));
     }
@@ -349,7 +349,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldRefuseWhoDoesNotKnowTheToken() throws Exception {
+  void shouldRejectCallersWithoutTheComponentToken() throws Exception {
     ComputeNode node = cluster.compute("stranger", "token-of-another-warehouse-in-a-test");
     nodes.add(node);
 
@@ -386,7 +386,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldAnswerFromItsCacheWithoutANode() throws Exception {
+  void shouldServeCachedResultsWithoutANode() throws Exception {
     cluster.run("CREATE TABLE t PRIMARY KEY (id) AS SELECT range AS id FROM range(10)");
     ComputeNode node = cluster.compute("a");
     assertThat(json(cluster.run("SELECT sum(id) FROM t"))).isEqualTo("[[45]]");
@@ -400,7 +400,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldComeBackWhenANodeRestartsUnderTheSameAddress() throws Exception {
+  void shouldReconnectWhenANodeRestartsAtTheSameAddress() throws Exception {
     for (String life : List.of("a-1", "a-2", "a-3")) {
       ComputeNode node = cluster.compute(life);
       assertThat(json(cluster.run("SELECT '" + life + "'"))).isEqualTo("[[\"" + life + "\"]]");
@@ -408,7 +408,7 @@ class ClusterLifeIT {
     }
   }
 
-  /** A node that meta believes in, though nothing listens where it was. */
+  /** Registers a node in meta whose address has no listener. */
   private void dead(String id) throws Exception {
     int port = TestingPorts.findFree();
     var unused =
@@ -428,13 +428,13 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldPassOverNodesThatAreGone() throws Exception {
+  void shouldSkipDeadNodes() throws Exception {
     dead("dead-1");
     dead("dead-2");
     node("living");
     await(() -> listed().contains("living"));
 
-    // Each goes to any node, so that ten may meet only one of the two.
+    // Queries go to random nodes, so ten queries may hit only one of the two dead nodes.
     for (int i = 0; i < 10 || demand().nodes() > 1; i++) {
       assertThat(json(cluster.run("SELECT " + i))).isEqualTo("[[" + i + "]]");
     }
@@ -442,7 +442,7 @@ class ClusterLifeIT {
   }
 
   @Test
-  void shouldGiveUpWhenNodeAfterNodeIsLost() throws Exception {
+  void shouldGiveUpAfterSeveralNodesAreLost() throws Exception {
     for (int i = 0; i < 5; i++) {
       dead("dead-" + i);
     }
@@ -451,7 +451,7 @@ class ClusterLifeIT {
 
     assertThat(lost.code()).isEqualTo(ErrorCode.UNAVAILABLE);
     assertThat(lost).hasMessageContaining("3 compute nodes were lost");
-    // The others of the five are still believed in.
+    // The remaining two of the five nodes are still considered alive.
     assertThat(demand().nodes()).isEqualTo(2);
   }
 }

@@ -30,19 +30,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The limits of ComputeClusters, as stored in meta, on a gateway with compute nodes and in
- * standalone mode.
+ * Tests the ComputeCluster limits stored in meta, on a gateway with compute nodes and in standalone
+ * mode.
  */
 @Timeout(60)
 class ClusterLimitsIT {
   private static final String ENDLESS =
       "SELECT count(*) FROM range(1000000000000000) WHERE hash(range) = 1";
 
-  /** Needs over 100 MB, and can spill. */
+  /** A query that needs over 100 MB and can spill. */
   private static final String GROUPS =
       "SELECT count(*) FROM (SELECT hash(range), count(*) FROM range(6000000) GROUP BY 1)";
 
-  /** Needs about 60 MB, and cannot spill. */
+  /** A query that needs about 60 MB and cannot spill. */
   private static final String LIST = "SELECT len(list(range)) FROM range(4000000)";
 
   @TempDir static Path root;
@@ -161,7 +161,7 @@ class ClusterLimitsIT {
   @ParameterizedTest
   @EnumSource
   void shouldQueueAndRefuseByTheLimitsOfTheClusterAndApplyARaisedLimit(Mode mode) throws Exception {
-    // Given one query that runs and one that waits
+    // Given one running and one queued query
     limit(small -> small.setConcurrentQueriesMax(1).setQueueMax(1));
     EngineGateway gateway = mode.gateway();
     QueryHandle running = gateway.submit(on("small", ENDLESS));
@@ -170,7 +170,7 @@ class ClusterLimitsIT {
       QueryHandle queued = gateway.submit(on("small", "SELECT 1"));
       await(() -> mode.state("small").queued() == 1);
 
-      // Then the next is refused, but not on another cluster
+      // Then the next query is rejected, but not on another cluster
       assertFails(
           () -> gateway.run(on("small", "SELECT 2")),
           ErrorCode.QUEUE_FULL,
@@ -257,16 +257,16 @@ class ClusterLimitsIT {
 
   @ParameterizedTest
   @EnumSource
-  void shouldKnowNewClustersAndForgetDeletedOnes(Mode mode) throws Exception {
+  void shouldPickUpCreatedAndDeletedClusters(Mode mode) throws Exception {
     EngineGateway gateway = mode.gateway();
     limit(small -> small);
     assertFails(
         () -> gateway.run(on("ad-hoc", "SELECT 1")),
         ErrorCode.BAD_REQUEST,
-        "there is no cluster ad-hoc",
+        "cluster ad-hoc does not exist",
         "default, small");
 
-    // When it is created, without any node
+    // When the cluster is created, without any nodes
     cluster.store(
         settings(small -> small).addClusters(TestingCluster.definition("ad-hoc")).build());
 
@@ -275,11 +275,14 @@ class ClusterLimitsIT {
     assertThat(mode.state("ad-hoc").state())
         .isEqualTo(mode == Mode.CLUSTER ? "Suspended" : "Running");
 
-    // When it is deleted
+    // When the cluster is deleted
     limit(small -> small);
 
-    // Then a session can only leave it
-    assertFails(() -> gateway.run(on("ad-hoc", "SELECT 1")), ErrorCode.BAD_REQUEST, "no cluster");
+    // Then a session on it can only switch to another cluster
+    assertFails(
+        () -> gateway.run(on("ad-hoc", "SELECT 1")),
+        ErrorCode.BAD_REQUEST,
+        "ad-hoc does not exist");
     assertThat(json(gateway.run(on("ad-hoc", "SET cluster = SMALL")))).contains("small");
   }
 

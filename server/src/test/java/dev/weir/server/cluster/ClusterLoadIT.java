@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes under steady load: one is killed, another one comes. */
+/** Tests three nodes under steady load while one is killed and a replacement joins. */
 @Tag("long")
 @Timeout(300)
 class ClusterLoadIT {
@@ -37,7 +37,9 @@ class ClusterLoadIT {
   private static final int TABLES = 12;
   private static final int ROWS = 20_000;
 
-  /** A slow machine gets fewer queries a second rather than a queue that overflows. */
+  /**
+   * Limits concurrency, so that a slow machine runs fewer queries instead of overflowing the queue.
+   */
   private static final int AT_ONCE_MAX = 40;
 
   private static final int SECONDS_BETWEEN = 3;
@@ -79,7 +81,7 @@ class ClusterLoadIT {
         .getNodesList();
   }
 
-  /** Asks what has an answer of its own each time, and remembers what went wrong. */
+  /** Runs a query with a unique result, and records any failure. */
   private void ask(int number) {
     Random random = new Random(number);
     int table = random.nextInt(TABLES);
@@ -97,7 +99,7 @@ class ClusterLoadIT {
     asked.incrementAndGet();
   }
 
-  /** Which node has which of a thousand tables while there is little to do. */
+  /** Returns the node that owns each of a thousand tables under low load. */
   private Map<String, String> owners() {
     Map<String, String> owners = new HashMap<>();
     for (ComputeNode node : nodes()) {
@@ -120,7 +122,7 @@ class ClusterLoadIT {
   }
 
   @Test
-  void shouldAnswerEverythingAndKeepMostTablesWhereTheyAre() throws Exception {
+  void shouldCompleteEveryQueryAndKeepMostTableAssignments() throws Exception {
     Process killed = node("a");
     node("b");
     node("c");
@@ -131,7 +133,7 @@ class ClusterLoadIT {
     killed.destroyForcibly().waitFor();
     TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
     node("d");
-    // When the dead one's lease has ended, the new one has its tables.
+    // Once the dead node's lease has expired, the new node owns its tables.
     await(() -> nodes().size() == 3 && kept(before) >= KEPT_MIN);
     double kept = kept(before);
     load.interrupt();
@@ -145,7 +147,7 @@ class ClusterLoadIT {
     assertThat(asked).hasPositiveValue();
   }
 
-  /** Until it is interrupted; then it waits for what it has asked. */
+  /** Submits queries until interrupted, then waits for those in flight. */
   private void load() {
     Semaphore places = new Semaphore(AT_ONCE_MAX);
     try (ExecutorService clients = Executors.newCachedThreadPool()) {
@@ -160,7 +162,7 @@ class ClusterLoadIT {
         TimeUnit.MILLISECONDS.sleep(1_000 / PER_SECOND);
       }
     } catch (InterruptedException done) {
-      // Closing the clients waits for them.
+      // Closing the clients waits for their queries.
     }
   }
 }

@@ -40,7 +40,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Flight SQL clients select a cluster. Cluster {@code small} is recognized by its limit of 10 rows.
+ * Tests how Flight SQL clients select a cluster. Cluster {@code small} is recognized by its limit
+ * of 10 rows.
  */
 @Timeout(120)
 class ClusterSelectionIT {
@@ -106,7 +107,7 @@ class ClusterSelectionIT {
       assertThatThrownBy(() -> count(small.createStatement().executeQuery(ELEVEN)))
           .hasStackTraceContaining(LIMIT);
       assertThatThrownBy(() -> count(unknown.createStatement().executeQuery("SELECT 1")))
-          .hasMessageContainingAll("there is no cluster nope", "main, small");
+          .hasMessageContainingAll("cluster nope does not exist", "main, small");
     }
   }
 

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that have tables on their disks before the first query. */
+/** Tests compute nodes that prefetch tables to their disk cache before the first query. */
 @Timeout(300)
 class ClusterWarmIT {
-  /** The longest lease that the catalog gives. */
+  /** The longest lease that meta grants. */
   private static final int ONCE_MILLIS = 60_000;
 
   @TempDir Path root;
@@ -44,7 +44,7 @@ class ClusterWarmIT {
   }
 
   @Test
-  void shouldHaveAllBeforeTheFirstQueryAndWhatIsNew() throws Exception {
+  void shouldPrefetchAllDataBeforeTheFirstQueryAndAfterCommits() throws Exception {
     try (ComputeNode ignored = cluster.compute("a", CacheStrategy.LOAD_ALL, metrics)) {
       await(() -> metric("weir_warm_tables_total") == 1);
       double fetched = metric("weir_file_cache_fetched_bytes_total");
@@ -59,9 +59,9 @@ class ClusterWarmIT {
   }
 
   @Test
-  void shouldTakeFilesFromTheNodeThatHadThemBefore() throws Exception {
+  void shouldFetchFilesFromThePreviousOwnerNode() throws Exception {
     String question = "SELECT count(*), count(DISTINCT h % 10) FROM wide WHERE i > ";
-    // It tells meta once that it lives, so that it can be said in its place that it leaves.
+    // The node renews its lease only once, so the test can report its departure on its behalf.
     ComputeConfig once =
         new ComputeConfig(
             "a",
@@ -89,15 +89,15 @@ class ClusterWarmIT {
                       .setTtlMillis(ONCE_MILLIS)
                       .build());
 
-      // On a busy machine the first may answer too late, and then is not asked for long: the next
-      // node begins anew.
+      // On a busy machine the first node may respond too late and then be skipped for a while, so
+      // retry with a new node.
       int least = 0;
       double came = 0;
       for (int number = 0; came == 0; number++) {
         CollectorRegistry own = new CollectorRegistry();
         try (ComputeNode ignored =
             cluster.compute("b" + number, CacheStrategy.LOAD_ON_DEMAND, own)) {
-          // Until the gateway has heard of it, queries still go to the first.
+          // Queries still go to the first node until the gateway has discovered the new one.
           while (own.getSampleValue("weir_file_cache_bytes") == 0) {
             assertThat(json(cluster.run(question + ++least))).isEqualTo("[[300000,10]]");
           }
@@ -108,7 +108,7 @@ class ClusterWarmIT {
   }
 
   @Test
-  void shouldHaveIndexesAlone() throws Exception {
+  void shouldPrefetchOnlyIndexes() throws Exception {
     try (ComputeNode ignored = cluster.compute("a", CacheStrategy.LOAD_INDEXES, metrics)) {
       await(() -> metric("weir_warm_tables_total") == 1);
 

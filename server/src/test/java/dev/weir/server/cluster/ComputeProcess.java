@@ -13,7 +13,7 @@ import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Main class of a compute node that can be killed. */
+/** Main class of a compute node that runs in its own process, so that tests can kill it. */
 public final class ComputeProcess {
   private ComputeProcess() {}
 
@@ -43,7 +43,9 @@ public final class ComputeProcess {
   }
 
   /**
-   * @param arguments id, folder, endpoint, bucket, prefix, port of meta
+   * Runs the node.
+   *
+   * @param arguments ID, directory, endpoint, bucket, prefix and meta port
    */
   public static void main(String[] arguments) throws Exception {
     StorageConfig.S3 bucket =

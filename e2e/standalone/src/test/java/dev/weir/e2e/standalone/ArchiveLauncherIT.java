@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The launcher of the archive, over the application of this build and this very Java instead of
- * copies of them. Module {@code e2e} tests the archive itself, which takes a minute to make.
+ * Tests the release archive's launcher, using this build's application and the current JDK instead
+ * of bundled copies. Module {@code e2e} tests the real archive, which takes a minute to build.
  */
 class ArchiveLauncherIT {
   private static final String RESOURCES =
@@ -38,8 +38,8 @@ class ArchiveLauncherIT {
   @TempDir Path temp;
 
   @Test
-  void shouldNeedNeitherJavaNorNodeNorAHomeWithAnythingInIt() throws Exception {
-    // Given the archive, its examples and a PATH with little on it
+  void shouldRunWithoutJavaOrNodeAndWithAnEmptyHome() throws Exception {
+    // Given the archive, its examples and a minimal PATH
     Path folder = Files.createDirectory(temp.resolve("we ir"));
     Path clone = RunningWeir.repositoryRoot();
     Files.copy(clone.resolve("dist/src/main/archive/weir"), folder.resolve("weir"));
@@ -56,7 +56,7 @@ class ArchiveLauncherIT {
     }
 
     try {
-      // When it is started from elsewhere
+      // When it is started from another directory
       String port = String.valueOf(TestingPorts.findFreeForWeir());
       String started = weir("up", "--detach", "--port", port, "-f", "examples/people");
 
@@ -72,7 +72,7 @@ class ArchiveLauncherIT {
     }
   }
 
-  /** What a command prints, errors too. */
+  /** Runs a command and returns its standard output and error. */
   private String weir(String... arguments) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(

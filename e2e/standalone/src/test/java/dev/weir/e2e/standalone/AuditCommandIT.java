@@ -8,7 +8,7 @@ import dev.weir.e2e.standalone.RunningWeir.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code ./weir audit ls} against a real process. */
+/** Tests {@code ./weir audit ls} against a real process. */
 @OnFlights
 class AuditCommandIT {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -21,7 +21,7 @@ class AuditCommandIT {
     weir.api().succeed("GRANT ROLE readers TO USER vera");
     weir.api().post("/api/v1/tokens", "{\"user\": \"vera\"}");
 
-    // As a table, the newest first
+    // As a table, newest first
     List<String> table = weir.succeed("audit", "ls", "--limit", "3").out().lines().toList();
     assertThat(table).hasSize(5);
     assertThat(table.getFirst()).matches("TIME +USER +ACTION +OBJECT +OUTCOME");
@@ -30,7 +30,7 @@ class AuditCommandIT {
         .contains("admin", "create", "Token ", " of vera", "OK");
     assertThat(table.get(3)).contains("grant role", "GRANT ROLE readers TO USER vera", "OK");
 
-    // As JSON, one object a line
+    // As JSON, one object per line
     List<String> json =
         weir.succeed("audit", "ls", "--user", "admin", "--format", "json").out().lines().toList();
     JsonNode entry = JSON.readTree(json.get(1));
@@ -40,7 +40,7 @@ class AuditCommandIT {
     assertThat(weir.succeed("audit", "ls", "--limit", "1", "--format", "json").out())
         .hasLineCount(1);
 
-    // Nobody's are none, and what is wrong is said
+    // An unknown user has no entries, and invalid options are reported
     assertThat(weir.succeed("audit", "ls", "--user", "nobody", "--format", "json").out()).isEmpty();
     Outcome wrong = weir.run("audit", "ls", "--limit", "0");
     assertThat(wrong.exitCode()).isEqualTo(2);

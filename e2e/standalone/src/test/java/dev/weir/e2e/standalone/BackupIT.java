@@ -18,19 +18,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * {@code ./weir backup} and {@code ./weir restore} of the flights example, as a person uses them.
- */
+/** Tests {@code ./weir backup} and {@code ./weir restore} on the flights example. */
 @OnFlights
 class BackupIT {
   @TempDir Path temp;
 
   @Test
-  void shouldShowTheDashboardWithTheSameNumbersInAnotherFolder(RunningWeir weir) throws Exception {
+  void shouldRestoreTheSameDashboardDataIntoAnotherDirectory(RunningWeir weir) throws Exception {
     String place = temp.resolve("backups").toString();
     Path folder = temp.resolve("restored");
 
-    // Given a backup of a Weir that runs, and another after a change
+    // Given a backup of a running server, and another after a change
     Outcome first = weir.succeed("backup", place);
     assertThat(first.out()).startsWith("Backup 2");
     weir.api().succeed("CREATE TABLE later (id BIGINT PRIMARY KEY)");
@@ -44,7 +42,7 @@ class BackupIT {
     assertThat(weir.succeed("backup", "--check", place).out()).containsPattern("(?s)whole.*whole");
     assertReadableByOwnerOnly(temp.resolve("backups"));
 
-    // When the first one is removed and the second one restored
+    // When the first backup is removed and the second is restored
     List<String> ids = weir.succeed("backup", "--list", place).out().lines().toList();
     assertThat(ids).hasSize(2);
     weir.succeed("backup", "--delete", ids.getFirst().split(" ", 2)[0], place);
@@ -52,21 +50,23 @@ class BackupIT {
       restored.succeed("restore", place);
       restored.up();
 
-      // Then everything is there, for the same users
+      // Then all data is restored, with the same users
       assertThat(restored.token()).isEqualTo(weir.token());
       assertThat(numbers(restored.api())).isEqualTo(numbers(weir.api())).hasSizeGreaterThan(5);
       assertThat(restored.api().rows("SELECT id FROM later").toString()).isEqualTo("[[7]]");
       assertThat(restored.succeed("get", "all").out()).contains("Table", "Dashboard", "Ready");
       restored.api().succeed("INSERT INTO later VALUES (8)");
 
-      // And a folder that has something in it is left alone
+      // And a non-empty directory is not overwritten
       Outcome refused = restored.run("restore", place);
       assertThat(refused.exitCode()).isEqualTo(1);
       assertThat(refused.err()).contains("DATA_FOLDER_UNUSABLE", "is not empty");
     }
   }
 
-  /** The rows of every chart; sums of fractions differ in their last digits from run to run. */
+  /**
+   * Returns the rows of every chart. Floating-point sums differ in their last digits between runs.
+   */
   private static Map<String, String> numbers(TestingApi api) {
     String slug = TestingApi.json(api.get("/api/v1/dashboards")).get(0).path("slug").asText();
     String dashboard = "/api/v1/dashboards/" + slug;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
-/** Runs the web app's own browser tests against the flights example. */
+/** Runs the web app's browser tests against the flights example. */
 @OnFlights
 @DisabledIfEnvironmentVariable(
     named = "WEIR_SKIP_BROWSER",

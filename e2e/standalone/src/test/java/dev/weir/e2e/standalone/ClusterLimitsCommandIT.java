@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applied limits and {@code ./weir sql --cluster} against a standalone process. */
-@Tag("long") // it starts a process of its own
+/** Tests applied cluster limits and {@code ./weir sql --cluster} against a standalone process. */
+@Tag("long") // Starts its own process.
 class ClusterLimitsCommandIT {
   private static final String ELEVEN = "SELECT * FROM range(11)";
   private static final String LIMIT = "spec.limits.resultRowsMax of ComputeCluster small";
@@ -54,13 +54,13 @@ class ClusterLimitsCommandIT {
   }
 
   @Test
-  void shouldEnforceWhatWasApplied() throws IOException {
+  void shouldEnforceAppliedLimits() throws IOException {
     try (RunningWeir weir = new RunningWeir(folder.resolve("data"))) {
       weir.up();
       apply(weir, 10);
       TestingApi api = weir.api();
 
-      // The Warehouse's settings
+      // The Warehouse's settings take effect
       assertThat(
               new TestingApi(URI.create(weir.url()), null)
                   .post("/api/v1/session", "{\"token\": \"" + weir.token() + "\"}")
@@ -72,7 +72,7 @@ class ClusterLimitsCommandIT {
       api.succeed(ELEVEN);
       assertThat(api.succeed(ELEVEN).at("/stats/cacheHit").asBoolean(true)).isFalse();
 
-      // The clusters, of which the first in the file is the default
+      // The clusters are listed, and the first in the file is the default
       assertThat(api.get("/api/v1/clusters").body())
           .isEqualTo(
               "[{\"name\":\"small\",\"isDefault\":false},{\"name\":\"warm\",\"isDefault\":true}]");
@@ -90,17 +90,17 @@ class ClusterLimitsCommandIT {
               ELEVEN),
           LIMIT);
 
-      // A changed limit
+      // A changed limit takes effect
       apply(weir, 11);
       assertThat(weir.succeed("sql", "--cluster", "small", "--format", "csv", ELEVEN).out())
           .hasLineCount(12);
 
-      // A deleted cluster
+      // A deleted cluster is no longer usable
       weir.succeed("delete", "computecluster", "small");
       assertFails(
           weir.run("sql", "--cluster", "small", "SELECT 1"),
-          "there is no cluster small",
-          "The clusters are: warm.");
+          "cluster small does not exist",
+          "Use one of these clusters: warm.");
     }
   }
 }

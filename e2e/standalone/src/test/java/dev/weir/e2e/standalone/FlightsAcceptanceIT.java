@@ -18,7 +18,7 @@ import org.duckdb.DuckDBDriver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The main job: one command, three million flights, a dashboard. */
+/** Tests the main use case: one command loads three million flights and serves a dashboard. */
 @OnFlights
 class FlightsAcceptanceIT {
   private static final String TOP_ORIGINS =
@@ -27,14 +27,14 @@ class FlightsAcceptanceIT {
   @TempDir Path temp;
 
   @Test
-  void shouldAnswerAsTheSourceFileDoes(RunningWeir weir) throws Exception {
+  void shouldReturnTheSameResultsAsTheSourceFile(RunningWeir weir) throws Exception {
     String csv = weir.succeed("sql", "--format", "csv", TOP_ORIGINS).out();
 
     assertThat(csv.lines().skip(1).toList()).isEqualTo(topOriginsOfTheSource());
   }
 
   @Test
-  void shouldGiveEveryChartOfTheDashboardItsRows(RunningWeir weir) {
+  void shouldReturnRowsForEveryChartOfTheDashboard(RunningWeir weir) {
     TestingApi api = weir.api();
     String slug = getJson(api, "/api/v1/dashboards").get(0).path("slug").asText();
     JsonNode spec = getJson(api, "/api/v1/dashboards/" + slug).path("resource").path("spec");
@@ -61,15 +61,15 @@ class FlightsAcceptanceIT {
   }
 
   @Test
-  void shouldFindThingsInASearchIndexThatWasWrittenAnew(RunningWeir weir) {
+  void shouldSearchAfterRebuildingTheIndex(RunningWeir weir) {
     assertThat(weir.succeed("search", "rebuild").out())
-        .matches("The search index was written anew: [1-9][0-9]* .+\\R");
+        .matches("The search index was rebuilt: [1-9][0-9]* .+\\R");
     assertThat(getJson(weir.api(), "/api/v1/search?q=flihgts").findValuesAsText("slug"))
         .contains("default.flights");
   }
 
   @Test
-  void shouldTellWhatAnApplyWouldChange(RunningWeir weir) throws Exception {
+  void shouldShowTheChangesThatAnApplyWouldMake(RunningWeir weir) throws Exception {
     // Given
     String yaml = weir.succeed("get", "dashboard", "on-time", "-o", "yaml").out();
     Path same = Files.writeString(temp.resolve("same.yaml"), yaml);
@@ -80,14 +80,14 @@ class FlightsAcceptanceIT {
 
     // Then
     assertThat(weir.succeed("diff", "-f", same.toString()).out())
-        .isEqualTo("Dashboard/on-time stays as it is\n");
+        .isEqualTo("Dashboard/on-time is unchanged\n");
     assertThat(weir.succeed("diff", "-f", other.toString()).out())
         .contains("Dashboard/on-time changes", "rows differ", "(new)");
     assertThat(weir.succeed("get", "dashboard", "on-time", "-o", "yaml").out()).isEqualTo(yaml);
   }
 
   @Test
-  void shouldRefuseASecondProcessOnTheSameFolderAndSayWhoHoldsIt(RunningWeir weir) {
+  void shouldRejectASecondProcessOnTheSameDirectoryAndNameTheFirst(RunningWeir weir) {
     RunningWeir.Outcome second = weir.run("up", "--detach");
 
     assertThat(second.exitCode()).isEqualTo(1);
@@ -108,7 +108,7 @@ class FlightsAcceptanceIT {
   }
 
   @Test
-  void shouldPointAtTheMistakeInAStatement(RunningWeir weir) {
+  void shouldPointAtTheErrorInAStatement(RunningWeir weir) {
     RunningWeir.Outcome outcome = weir.run("sql", "SELECT orign\nFROM flights");
 
     assertThat(outcome.exitCode()).isEqualTo(1);
@@ -119,7 +119,7 @@ class FlightsAcceptanceIT {
   }
 
   @Test
-  void shouldAnswerOnEveryDoorOnlyWithAToken(RunningWeir weir) {
+  void shouldRequireATokenOnEveryEndpoint(RunningWeir weir) {
     URI url = URI.create(weir.url());
     for (String path :
         List.of(
@@ -159,7 +159,8 @@ class FlightsAcceptanceIT {
   private static List<String> topOriginsOfTheSource() throws Exception {
     Path source = flightsFile();
     List<String> rows = new ArrayList<>();
-    // Not by the DriverManager: other tests of this JVM register drivers of other class loaders.
+    // Bypass DriverManager, because other tests in this JVM register drivers from other class
+    // loaders.
     try (Connection plain = new DuckDBDriver().connect("jdbc:duckdb:", new Properties());
         ResultSet result =
             plain

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives the classes marked {@link OnFlights} the one Weir that they share: started with the flights
- * example as a person starts it, for the first test that asks, and stopped after the last. What a
- * test makes it drops, and what it stops it starts again.
+ * Provides the Weir server that all {@link OnFlights} classes share. It is started with the flights
+ * example for the first test that needs it, and stopped after the last. A test must drop the
+ * objects that it creates, and restart the server if it stops it.
  */
 final class FlightsWeir implements ParameterResolver {
   static final List<String> APPLIED = List.of("-f", "examples/flights");
 
-  /** Ends with the tests. */
+  /** The shared server, which JUnit closes after the last test. */
   private record Shared(Path folder, RunningWeir weir) implements AutoCloseable {
     static Shared start() {
       try {

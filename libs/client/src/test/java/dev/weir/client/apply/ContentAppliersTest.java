@@ -180,7 +180,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldTakeStoredSpecificationsForTheSameWhateverTheirSpelling() throws IOException {
+  void shouldTreatEquivalentStoredSpecsAsUnchanged() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     dashboard.getMetadata().setAnnotations(Map.of(ApiGroup.MANAGED_BY, "resource"));
@@ -198,8 +198,8 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldMarkWhatItStoresSoThatNobodyEditsItInTheBrowser() throws IOException {
-    // Given: stored by a version that left no mark
+  void shouldMarkStoredObjectsAsManaged() throws IOException {
+    // Given an object stored by a version that did not mark it as managed
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     server.set(
         "/api/v1/dashboards/on-time", "{\"resource\":" + ResourceWriter.toJson(dashboard) + "}");
@@ -214,7 +214,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldCreateTheTableLookAgainAndSayWhatIsToBeLoaded() throws IOException {
+  void shouldCreateTheTableAndReportPendingLoads() throws IOException {
     // Given
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
     server.onSql(() -> server.set(FLIGHTS, catalog(0, "")));
@@ -238,7 +238,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldWriteNothingWhenTheTableIsThereAndLoaded() throws IOException {
+  void shouldWriteNothingWhenTheTableExistsAndIsLoaded() throws IOException {
     // Given
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
     server.set(FLIGHTS, catalog(3_000_000, ""));
@@ -256,21 +256,21 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldBelieveTheTableAboutItsLoadsAndNotAnOldStatus() throws IOException {
-    // Given a table that was filled by one of its two files when nobody could say so any more
+  void shouldReadCompletedLoadsFromTheTableNotFromAStaleStatus() throws IOException {
+    // Given a table with one of its two files loaded, which the status does not record
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
     String source = table.getSpec().load().getFirst().source();
     String filled =
         catalog(5, "").replace("\"properties\":{", "\"properties\":{\"weir.loaded.%s\":\"q\",");
     server.set(FLIGHTS, filled.formatted("another.parquet"));
 
-    // Then the other is still to be loaded, though the table has rows
+    // Then the other file is still pending, although the table has rows
     Applied half = appliers.apply(table, NOW);
     assertReady(half, "Unknown", "Loading");
     assertThat(((TableStatus) half.status()).loaded()).containsExactly("another.parquet");
     assertThat(TableLoads.pending(table.getSpec(), (TableStatus) half.status())).hasSize(1);
 
-    // And a status that claims more than the table knows is not believed
+    // And a status that lists loads that the table does not record is ignored
     table.setStatus(
         new TableStatus(
             List.of(), 1L, "default.flights", "u-0", 5L, 9L, 1, List.of(source), List.of(), null));
@@ -309,7 +309,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldKeepTheStatusOfTheTableThatItCannotLeave() throws IOException {
+  void shouldKeepTheStatusWhenARenameIsRejected() throws IOException {
     // Given
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
     server.set(FLIGHTS, catalog(3_000_000, ""));
@@ -353,7 +353,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldKeepOrDropTheDataAsThePolicySays() throws IOException {
+  void shouldRetainOrDropDataAccordingToTheDeletionPolicy() throws IOException {
     // Given
     Table kept = (Table) add("flights/table.yaml").getFirst().resource();
     Table dropped = (Table) add("kubernetes/production/table.yaml").getFirst().resource();
@@ -372,7 +372,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldConnectByOneStatementWithoutAnySecret() throws IOException {
+  void shouldCreateAConnectionWithOneStatementWithoutCredentials() throws IOException {
     // Given
     add("flights/warehouse.yaml");
     Connection connection = (Connection) add("outside/connection.yaml").getFirst().resource();
@@ -411,7 +411,7 @@ class ContentAppliersTest {
       """;
 
   @Test
-  void shouldSayHonestlyWhatIsNotYetSupported() throws IOException {
+  void shouldReportUnsupportedFeatures() throws IOException {
     add("kubernetes/production/warehouse.yaml");
     for (WeirResource<?, ?> resource :
         List.of(
@@ -429,7 +429,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldWaitForWhatIsNamed() throws IOException {
+  void shouldWaitForReferencedResources() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     Warehouse warehouse = (Warehouse) resources.remove(Kind.WAREHOUSE + "/local");
@@ -452,7 +452,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldPostponeWithoutAskingTheWarehouse() throws IOException {
+  void shouldPostponeWithoutCallingTheWarehouse() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     Dashboard broken = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
@@ -475,7 +475,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldTurnFailuresIntoConditionsAndKeepWhatIsKnown() throws IOException {
+  void shouldReportFailuresAsConditionsAndKeepTheKnownStatus() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     Applied good = appliers.apply(dashboard, NOW);
@@ -510,7 +510,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldRememberARefusalWhileNobodyAnswers() throws IOException {
+  void shouldKeepARejectionWhileTheWarehouseIsUnavailable() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     server.refuse(new WeirException(ErrorCode.INVALID_RESOURCE, "chart late: no column dely"));
@@ -533,7 +533,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldWaitForTablesThatAreNotThere() throws IOException {
+  void shouldWaitForMissingTables() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     server.refuse(new WeirException(ErrorCode.TABLE_NOT_FOUND, "no table flights"));
@@ -559,7 +559,8 @@ class ContentAppliersTest {
     "flights/dashboard.yaml, /api/v1/dashboards/on-time",
     "flights/notebook.yaml, /api/v1/notebooks/evening-delays"
   })
-  void shouldCheckInTheSameWordsAndStoreNothing(String example, String path) throws IOException {
+  void shouldCheckWithTheSameMessagesAndStoreNothing(String example, String path)
+      throws IOException {
     // Given
     WeirResource<?, ?> resource = add(example).getFirst().resource();
 
@@ -584,7 +585,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldCheckTablesByALook() throws IOException {
+  void shouldCheckTablesWithOnlyARead() throws IOException {
     // Given
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
 
@@ -604,7 +605,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldCheckWhatNobodyCanKnowBefore() throws IOException {
+  void shouldPassTheCheckForKindsThatCannotBeCheckedInAdvance() throws IOException {
     for (String example : List.of("access/warehouserole.yaml", "outside/connection.yaml")) {
       WeirResource<?, ?> resource = add(example).getFirst().resource();
       add("kubernetes/production/warehouse.yaml");
@@ -635,7 +636,7 @@ class ContentAppliersTest {
   }
 
   @Test
-  void shouldRefuseKindsThatAreNoContent() {
+  void shouldRejectNonContentKinds() {
     assertThatThrownBy(() -> appliers.apply(new Warehouse(), NOW))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST));

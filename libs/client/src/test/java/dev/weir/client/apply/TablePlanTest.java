@@ -76,7 +76,7 @@ class TablePlanTest {
   }
 
   @Test
-  void shouldPlanNothingForTheSameTable() throws JsonProcessingException {
+  void shouldPlanNothingForAnUnchangedTable() throws JsonProcessingException {
     // When
     TablePlan plan = TablePlan.of(table(BASE), json(STORED));
 
@@ -86,8 +86,8 @@ class TablePlanTest {
   }
 
   @Test
-  void shouldSayThatItHasTheTableAndWhichDescriptions() throws JsonProcessingException {
-    // Given a Warehouse that keeps that, which older ones do not
+  void shouldMarkTheTableAndItsDescriptionsAsManaged() throws JsonProcessingException {
+    // Given a Warehouse that supports the managed property, unlike older ones
     String stored =
         STORED
             .replace("\"kind\"", "\"docManaged\":false,\"kind\"")
@@ -100,7 +100,7 @@ class TablePlanTest {
     assertThat(plan.statements())
         .containsExactly("ALTER TABLE \"we\"\"b\".\"Views\" SET ('weir.managed' = 'resource,0,2')");
 
-    // And it is said once, until the resource goes
+    // And the property is set only once, and cleared when the resource is deleted
     JsonNode said =
         json(
             stored.replace(
@@ -126,7 +126,7 @@ class TablePlanTest {
   }
 
   @Test
-  void shouldSetWhatMayChangeAndNothingElse() throws JsonProcessingException {
+  void shouldSetOnlyTheSettingsThatChanged() throws JsonProcessingException {
     // Given
     String changed =
         BASE.replace("snapshotDays: 1", "snapshotDays: 2")
@@ -147,7 +147,7 @@ class TablePlanTest {
   }
 
   @Test
-  void shouldLeaveCommentsAloneThatAreNotSpecified() throws JsonProcessingException {
+  void shouldKeepCommentsThatTheSpecOmits() throws JsonProcessingException {
     // Given
     String silent = BASE.replaceFirst("description: .*", "").replace(", doc: \"The 'sum'.\"", "");
 
@@ -156,7 +156,7 @@ class TablePlanTest {
   }
 
   @Test
-  void shouldRefuseToBecomeAnotherTable() throws JsonProcessingException {
+  void shouldRejectARename() throws JsonProcessingException {
     for (String changed :
         new String[] {
           BASE.replace("tableName: Views", "tableName: Others"),
@@ -176,13 +176,13 @@ class TablePlanTest {
         assertThat(plan.statements()).isEmpty();
         assertThat(plan.problems())
             .singleElement(as(InstanceOfAssertFactories.STRING))
-            .startsWith("the table is we\"b.Views and cannot become");
+            .startsWith("table we\"b.Views cannot be renamed to");
       }
     }
   }
 
   @Test
-  void shouldListEverythingThatWouldLoseDataAndPlanNothing() throws JsonProcessingException {
+  void shouldListEveryIncompatibleChangeAndPlanNothing() throws JsonProcessingException {
     // Given
     String changed =
         BASE.replace("NUMERIC(12, 2)", "DATE")
@@ -201,15 +201,15 @@ class TablePlanTest {
     assertThat(plan.statements()).isEmpty();
     assertThat(plan.problems())
         .anyMatch(problem -> problem.startsWith("column amount is DECIMAL(12,2) and cannot"))
-        .anyMatch(problem -> problem.startsWith("column must is new and not nullable"))
-        .anyMatch(problem -> problem.startsWith("column other is in the table and not in"))
+        .anyMatch(problem -> problem.startsWith("new column must must be nullable"))
+        .anyMatch(problem -> problem.startsWith("column other is in the table but not in"))
         .anyMatch(problem -> problem.startsWith("the primary key is (other)"))
         .anyMatch(problem -> problem.startsWith("the sort order is (amount ASC, id ASC)"))
         .hasSize(5);
   }
 
   @Test
-  void shouldPartitionANewTableAndNoOther() throws JsonProcessingException {
+  void shouldPartitionOnlyNewTables() throws JsonProcessingException {
     // Given
     Table table =
         table(
@@ -239,7 +239,7 @@ class TablePlanTest {
   }
 
   @Test
-  void shouldKnowTypesByTheirOtherNames() {
+  void shouldRecognizeTypeAliases() {
     assertThat(TypeNames.normalise("varchar(20)")).isEqualTo("VARCHAR");
     assertThat(TypeNames.same("int", "INTEGER")).isTrue();
     assertThat(TypeNames.same("timestamp  with time zone", "TIMESTAMPTZ")).isTrue();

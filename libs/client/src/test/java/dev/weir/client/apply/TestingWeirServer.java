@@ -25,8 +25,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A warehouse's REST API over HTTP that stores what is put, answers what was set, and records every
- * call. A statement succeeds at the second look and changes the catalog through {@link #onSql}.
+ * A fake of a warehouse's REST API. It stores PUT bodies, returns preset responses and records
+ * every call. A statement succeeds on the second poll and changes the catalog through {@link
+ * #onSql}.
  */
 final class TestingWeirServer implements AutoCloseable {
   static final String TOKEN = "secret-token";
@@ -49,7 +50,9 @@ final class TestingWeirServer implements AutoCloseable {
     return new WeirApi(base, () -> TOKEN, Duration.ofSeconds(10));
   }
 
-  /** {@code METHOD path}, for POST with the statement. Cleared. */
+  /**
+   * Returns and clears the recorded calls, as {@code METHOD path} plus the statement for a POST.
+   */
   List<String> takeCalls() {
     synchronized (calls) {
       List<String> taken = List.copyOf(calls);
@@ -70,7 +73,7 @@ final class TestingWeirServer implements AutoCloseable {
     onSql = effect;
   }
 
-  /** Every write is refused so; null: none. */
+  /** Makes every write fail with {@code failure}; null accepts writes again. */
   void refuse(@Nullable WeirException failure) {
     refusal = failure;
   }

@@ -59,7 +59,7 @@ class WarehouseSettingsFactoryTest {
   }
 
   @Test
-  void shouldLeaveAbsentLimitsOpenAndClampHugeOnes() {
+  void shouldLeaveOmittedLimitsUnsetAndClampHugeOnes() {
     ComputeCluster cluster =
         cluster(
             "a",
@@ -76,7 +76,7 @@ class WarehouseSettingsFactoryTest {
   }
 
   @Test
-  void shouldMakeTheNamedOrElseTheOldestClusterTheDefault() {
+  void shouldDefaultToTheConfiguredClusterOrElseTheOldest() {
     List<ComputeCluster> clusters =
         List.of(cluster("a", "2026-02-01T00:00:00Z", ""), cluster("b", "2026-01-01T00:00:00Z", ""));
     Warehouse naming =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A registry is an HTTP server with documents and archives. */
+/** Tests against a local HTTP server that serves package metadata and tarballs. */
 class NpmRegistryTest {
   private static final NpmFile WANTED = new NpmFile("@data/flights", "1.2.3", "data/small.csv");
 
@@ -91,7 +91,7 @@ class NpmRegistryTest {
   }
 
   @Test
-  void shouldCopyAFileOutOfAPackageAndLeaveNothingElse() throws IOException {
+  void shouldExtractAFileAndLeaveNoOtherTemporaryFiles() throws IOException {
     Path file = registry.fetch(WANTED);
 
     assertThat(file).hasContent("a,b\n1,2\n");
@@ -100,7 +100,7 @@ class NpmRegistryTest {
   }
 
   @Test
-  void shouldAskAMirrorForWhatItsDocumentsPlaceInThePublicRegistry() throws IOException {
+  void shouldFetchPublicRegistryUrlsFromTheMirror() throws IOException {
     String document = new String(served.get("/npm/@data%2Fflights/1.2.3"), StandardCharsets.UTF_8);
     served.put(
         "/npm/@data%2Fflights/1.2.3",
@@ -112,35 +112,35 @@ class NpmRegistryTest {
   }
 
   @Test
-  void shouldRefuseAnotherContentThanTheRegistrySays() throws Exception {
+  void shouldRejectATarballWithTheWrongHash() throws Exception {
     publish(archive("package/data/small.csv", "other"), "sha512-AAAA");
 
-    assertRefused("has another content than the registry says");
+    assertRefused("does not match its integrity hash in the registry");
   }
 
   @Test
   void shouldRefuseAPackageWithoutAHash() throws Exception {
     publish(archive("package/data/small.csv", "a"), "sha1-AAAA");
 
-    assertRefused("or no sha512- hash");
+    assertRefused("or has no sha512- hash");
   }
 
   @Test
-  void shouldSayWhenThePackageHasNoSuchFile() throws Exception {
+  void shouldReportAFileMissingFromThePackage() throws Exception {
     publish(archive("package/README.md", "a"), null);
 
     assertRefused("has no file data/small.csv");
   }
 
   @Test
-  void shouldSayWhenThereIsNoSuchPackage() throws IOException {
+  void shouldReportAMissingPackage() throws IOException {
     served.clear();
 
     assertRefused("npm package @data/flights@1.2.3 is not in the registry");
   }
 
   @Test
-  void shouldLeaveNothingOfAFileThatIsTooLarge() throws Exception {
+  void shouldDeleteAFileThatExceedsTheSizeLimit() throws Exception {
     publish(archive("package/data/small.csv", "a".repeat(5000)), null);
     registry = new NpmRegistry(address(), folder, 4000);
 
@@ -151,7 +151,7 @@ class NpmRegistryTest {
   }
 
   @Test
-  void shouldSayWhereAnArchiveIsThatCannotBeFetched() throws Exception {
+  void shouldReportTheUrlOfATarballThatCannotBeFetched() throws Exception {
     served.put(
         "/npm/@data%2Fflights/1.2.3",
         "{\"dist\":{\"tarball\":\"file:///etc/passwd\",\"integrity\":\"sha512-AAAA\"}}"
@@ -159,12 +159,12 @@ class NpmRegistryTest {
 
     assertThatThrownBy(() -> registry.fetch(WANTED))
         .isInstanceOf(WeirException.class)
-        .hasMessageContaining("file:///etc/passwd is no address of a web server");
+        .hasMessageContaining("file:///etc/passwd is not a valid HTTP URL");
     assertThat(files()).isEmpty();
   }
 
   @Test
-  void shouldTryAgainWhenNobodyAnswers() throws IOException {
+  void shouldReportAnUnreachableRegistryAsRetryable() throws IOException {
     server.stop(0);
 
     assertThatThrownBy(() -> registry.fetch(WANTED))

@@ -11,7 +11,7 @@ class PartTokenTest {
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
   @Test
-  void shouldBeProvedByItselfOnly() {
+  void shouldMatchOnlyTheSameToken() {
     PartToken token = PartToken.of(SECRET + "\n");
 
     assertThat(token.isProvedBy("Bearer " + SECRET)).isTrue();
@@ -21,7 +21,7 @@ class PartTokenTest {
   }
 
   @Test
-  void shouldNotBeShort() {
+  void shouldRejectAShortToken() {
     assertThatThrownBy(() -> PartToken.of("secret"))
         .isInstanceOfSatisfying(
             WeirException.class,
@@ -32,7 +32,7 @@ class PartTokenTest {
   }
 
   @Test
-  void shouldNotBePrinted() {
+  void shouldOmitTheSecretFromToString() {
     assertThat(PartToken.of(SECRET).toString()).doesNotContain(SECRET);
   }
 }

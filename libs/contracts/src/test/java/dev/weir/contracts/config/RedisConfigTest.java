@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RedisConfigTest {
 
   @Test
-  void shouldTakeSecretsOutOfTheUrl() {
+  void shouldExtractCredentialsFromTheUrl() {
     RedisConfig config = RedisConfig.parse("rediss://ada:p%40ss+:word@redis.analytics/3");
 
     assertThat(config.address()).isEqualTo("rediss://redis.analytics:6379");
@@ -23,7 +23,7 @@ class RedisConfigTest {
   }
 
   @Test
-  void shouldTakeASingleSecretForThePassword() {
+  void shouldTreatASingleCredentialAsThePassword() {
     assertThat(RedisConfig.parse("redis://secret@[::1]:7000").password()).isEqualTo("secret");
     RedisConfig config = RedisConfig.parse("redis://:secret@localhost:7000/");
     assertThat(config.user()).isNull();
@@ -65,7 +65,7 @@ class RedisConfigTest {
         "redis://:secret@redis/1?x=1",
         "redis://:secret@redis:port"
       })
-  void shouldRefuseWhatIsNoUrlWithoutRepeatingIt(String url) {
+  void shouldRejectAnInvalidUrlWithoutEchoingIt(String url) {
     assertThatThrownBy(() -> RedisConfig.parse(url))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("WEIR_REDIS_URL")

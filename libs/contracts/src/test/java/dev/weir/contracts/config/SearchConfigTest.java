@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SearchConfigTest {
 
   @Test
-  void shouldTakeSecretsOutOfTheUrl() {
+  void shouldExtractCredentialsFromTheUrl() {
     SearchConfig config = SearchConfig.parse(" https://ada:p%40ss+:word@search.analytics:9200/ ");
 
     assertThat(config.address()).isEqualTo(URI.create("https://search.analytics:9200"));
@@ -24,7 +24,7 @@ class SearchConfigTest {
   }
 
   @Test
-  void shouldTakeWhatIsNotInTheUrl() {
+  void shouldApplySettingsFromOutsideTheUrl() {
     SearchConfig config = SearchConfig.parse("http://search").with("bob", "other", null, "a.b");
 
     assertThat(config.user()).isEqualTo("bob");
@@ -49,7 +49,7 @@ class SearchConfigTest {
         "http://ada:secret@search?x=1",
         "http://ada:secret@search:port"
       })
-  void shouldRefuseWhatIsNoUrlWithoutRepeatingIt(String url) {
+  void shouldRejectAnInvalidUrlWithoutEchoingIt(String url) {
     assertThatThrownBy(() -> SearchConfig.parse(url))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("WEIR_SEARCH_URL")

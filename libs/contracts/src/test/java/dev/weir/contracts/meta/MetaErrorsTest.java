@@ -13,7 +13,7 @@ class MetaErrorsTest {
 
   @ParameterizedTest
   @EnumSource(ErrorCode.class)
-  void shouldCarryEveryCodeThere(ErrorCode code) {
+  void shouldRoundTripEveryErrorCode(ErrorCode code) {
     WeirException back =
         MetaErrors.fromStatus(
             MetaErrors.toStatus(new WeirException(code, "what happened", "what to do: größer")));
@@ -24,7 +24,7 @@ class MetaErrorsTest {
   }
 
   @Test
-  void shouldLeaveAHintOutThatThereIsNot() {
+  void shouldOmitAnAbsentHint() {
     assertThat(
             MetaErrors.fromStatus(
                     MetaErrors.toStatus(new WeirException(ErrorCode.INTERNAL, "failed")))
@@ -33,7 +33,7 @@ class MetaErrorsTest {
   }
 
   @Test
-  void shouldTakeAServerThatIsNotThereForUnavailable() {
+  void shouldMapAnUnreachableServerToUnavailable() {
     WeirException failure = MetaErrors.fromStatus(Status.UNAVAILABLE.asRuntimeException());
 
     assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);

@@ -34,7 +34,7 @@ class FileOptionTest {
   }
 
   @Test
-  void shouldBeInTheReference() throws IOException {
+  void shouldBeListedInTheReference() throws IOException {
     String table =
         Stream.of(FileOption.values()).map(FileOptionTest::line).collect(Collectors.joining("\n"));
     assertThat(Files.readString(PAGE)).contains(table);

@@ -12,29 +12,29 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 
 /**
- * Loopback ports for servers that start later or restart. They lie below the range from which Linux
- * picks ports for other sockets. A UDP socket with the same number reserves each port until this
- * JVM ends, so no other test gets it, in any JVM. Thread-safe.
+ * Allocates loopback ports for servers that start later or restart. The ports are below Linux's
+ * ephemeral range. A UDP socket with the same number reserves each port until this JVM exits, so no
+ * other test gets it, in any JVM. Thread-safe.
  */
 public final class TestingPorts {
-  /** {@code weir up --port P} serves Flight SQL on P plus this. */
+  /** {@code weir up --port P} serves Flight SQL on P plus this offset. */
   public static final int FLIGHT_PORT_DISTANCE = 10;
 
   private static final int PORT_MIN = 11_000;
   private static final int PORT_MAX = 30_000;
   private static final int ATTEMPTS_MAX = 100;
 
-  /** Keeps the sockets from the garbage collector, which would close them. */
+  /** Keeps the sockets reachable, because garbage collection would close them. */
   private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
   private TestingPorts() {}
 
-  /** A port on which nothing listens. */
+  /** Reserves and returns a free port. */
   public static int findFree() {
     return find(TestingPorts::reserve);
   }
 
-  /** A port for {@code weir up}: its Flight SQL port is free too. */
+  /** Reserves and returns a port for {@code weir up} whose Flight SQL port is also free. */
   public static int findFreeForWeir() {
     return find(port -> reserve(port) && reserve(port + FLIGHT_PORT_DISTANCE));
   }
@@ -47,7 +47,7 @@ public final class TestingPorts {
         .orElseThrow(() -> new AssertionError("no free port in " + ATTEMPTS_MAX + " attempts"));
   }
 
-  /** Returns false if the port is reserved already or a program listens there. */
+  /** Reserves a port. Returns false if it is already reserved or a process listens on it. */
   static synchronized boolean reserve(int port) {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try {

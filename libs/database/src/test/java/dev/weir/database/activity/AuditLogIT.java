@@ -39,7 +39,7 @@ class AuditLogIT {
   }
 
   @Test
-  void shouldKeepWhatCallersWroteOnOneLineThatCommandsNoTerminal() {
+  void shouldStripLineBreaksAndTerminalEscapes() {
     // When
     audit.record(ADA, "grant", "GRANT\r\n SELECT\t\u001b[2J\u009b2J\u202e\u2028ON t ", AuditLog.OK);
     audit.record(ADA, "grant", "x".repeat(AuditEntry.OBJECT_MAX + 1), AuditLog.OK);
@@ -49,7 +49,7 @@ class AuditLogIT {
   }
 
   @Test
-  void shouldWriteOnceWhatIsDoneAgainAndAgain() {
+  void shouldRecordARepeatedActionOnce() {
     // When
     for (int i = 0; i < 3; i++) {
       audit.recordOnce(ADA, "request", "GET /a", "PERMISSION_DENIED");
@@ -62,7 +62,7 @@ class AuditLogIT {
   }
 
   @Test
-  void shouldNotFailWhatWasDoneWhenItCannotWrite() {
+  void shouldNotFailTheActionWhenTheDatabaseIsDown() {
     database.close();
     assertThatCode(() -> audit.record(ADA, "apply", "Dashboard a", AuditLog.OK))
         .doesNotThrowAnyException();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Query history, usage and their audit entries, on every supported database. */
+/** Tests query history, usage and their audit entries on every supported database. */
 abstract class QueryHistoryContractTest {
   private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
   private static final long MIDNIGHT = TimeUnit.DAYS.toMillis(TODAY.toEpochDay());
@@ -102,7 +102,7 @@ abstract class QueryHistoryContractTest {
                 "ada", Origin.Kind.CLI, "default", TODAY.minusDays(1), 1, 0, 0, 0, 6, 9, 5));
   }
 
-  /** As after a commit whose acknowledgement was lost. */
+  /** Simulates a retry after a commit whose acknowledgement was lost. */
   @Test
   void shouldCountABatchOnceThatIsWrittenTwice() {
     HistoryRepository repository = new HistoryRepository(this::reach, 100);
@@ -141,7 +141,7 @@ abstract class QueryHistoryContractTest {
   }
 
   @Test
-  void shouldBufferWhileTheDatabaseIsDownAndReportWhatDidNotFit() {
+  void shouldBufferWhileTheDatabaseIsDownAndReportDroppedEntries() {
     try (QueryHistory small =
         new QueryHistory(new HistoryRepository(this::reach, 100), audit, 4_000)) {
       available.set(false);
