@@ -8,8 +8,8 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 
 /**
- * Commits to one table until it is killed, and prints each version once it has been acknowledged.
- * Arguments: the folder, and the first version.
+ * A process that commits to one table until it is killed, and prints each version once it is
+ * acknowledged. Its arguments are the data directory and the first version.
  */
 public final class CommittingProcess {
   static final TableIdentifier TABLE = TableIdentifier.of("default", "t");

@@ -24,7 +24,7 @@ class KillNineIT {
 
   @Test
   @Tag("long")
-  void shouldKeepEveryAcknowledgedCommitOfAProcessThatIsKilledAgainAndAgain() throws Exception {
+  void shouldKeepEveryAcknowledgedCommitAcrossRepeatedKills() throws Exception {
     killAndRead(5);
   }
 
@@ -44,7 +44,7 @@ class KillNineIT {
       // Then
       List<String> versions = acknowledged.stream().map(version -> "v" + version).toList();
       assertThat(properties).containsKeys(versions.toArray(String[]::new));
-      // At most one commit of each life was made and not acknowledged.
+      // Each process run can leave at most one commit that was applied but not acknowledged.
       long there = properties.keySet().stream().filter(key -> key.startsWith("v")).count();
       assertThat(there).isBetween((long) versions.size(), (long) versions.size() + kills);
     }
@@ -63,7 +63,10 @@ class KillNineIT {
     return acknowledged;
   }
 
-  /** Whole lines only: the last one may have been cut off. */
+  /**
+   * Returns the acknowledged versions from complete lines only, because the last line may be
+   * truncated.
+   */
   private static List<Integer> acknowledged(Path output) {
     try {
       String text = Files.readString(output);

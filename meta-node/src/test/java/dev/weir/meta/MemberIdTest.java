@@ -15,7 +15,7 @@ class MemberIdTest {
   @TempDir Path folder;
 
   @Test
-  void shouldBelongToTheDisk() {
+  void shouldKeepTheIdWithTheDisk() {
     String id = MemberId.of(folder.resolve("meta"), "w-meta-0");
 
     assertThat(id).matches("w-meta-0-[0-9a-f]{8}");
@@ -25,7 +25,7 @@ class MemberIdTest {
   }
 
   @Test
-  void shouldRefuseADiskWhoseIdIsGone() throws IOException {
+  void shouldRejectAnEmptyIdFile() throws IOException {
     Files.writeString(folder.resolve("member"), "");
 
     assertThatThrownBy(() -> MemberId.of(folder, "w-meta-0"))
@@ -38,7 +38,7 @@ class MemberIdTest {
   }
 
   @Test
-  void shouldSayThatTheFolderCannotBeUsed() throws IOException {
+  void shouldReportAnUnusableDirectory() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "x");
 
     assertThatThrownBy(() -> MemberId.of(file.resolve("below"), "w-meta-0"))

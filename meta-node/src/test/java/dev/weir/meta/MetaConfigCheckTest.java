@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MetaConfigCheckTest {
 
   @Test
-  void shouldTakeTheLaptopsSettings() {
+  void shouldAcceptStandaloneSettings() {
     assertThat(
             MetaConfigCheck.problems(
                 MetaConfig.single(Path.of("data"), MetaConfig.Bootstrap.standard(null))))
@@ -21,7 +21,7 @@ class MetaConfigCheckTest {
   }
 
   @Test
-  void shouldTakeANodeThatFoundsAGroupAndOneThatJoins() {
+  void shouldAcceptFoundingAndJoiningNodes() {
     MetaConfig.Peer self = new MetaConfig.Peer("meta-0", "host", 7000);
 
     assertThat(MetaConfigCheck.problems(node(self, List.of(self)))).isEmpty();
@@ -29,11 +29,11 @@ class MetaConfigCheckTest {
   }
 
   @Test
-  void shouldRefuseALonelyNodeOfALargerGroup() {
+  void shouldRejectAGroupMemberWithoutAPort() {
     MetaConfig.Peer self = new MetaConfig.Peer("meta-0", "host", 0);
 
     assertThat(MetaConfigCheck.problems(node(self, List.of())))
-        .containsExactly("a node without a port is the only founder of its group");
+        .containsExactly("a node without a Raft port must be the only founder of its group");
   }
 
   private static MetaConfig node(MetaConfig.Peer self, List<MetaConfig.Peer> founders) {

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import org.apache.iceberg.rest.RESTCatalog;
 
-/** A node's Iceberg REST catalog over real HTTP, with its tokens. */
+/** Serves a node's Iceberg REST catalog over HTTP, with token authentication. */
 public final class TestingIcebergServer implements AutoCloseable {
   private final MetaNode node;
   private final HttpServer server;
@@ -46,7 +46,7 @@ public final class TestingIcebergServer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/iceberg");
   }
 
-  /** Iceberg's own client. */
+  /** Returns Iceberg's REST client for this server. */
   public RESTCatalog catalog(String token) {
     return catalog(token, Map.of());
   }

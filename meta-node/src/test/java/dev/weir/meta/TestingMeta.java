@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 
-/** A group of one over a folder, with its first token. */
+/** A single-member meta group on a local directory, with its first token. */
 public final class TestingMeta implements AutoCloseable {
   public static final String TOKEN = "weir_test-token-of-the-administrator";
 
@@ -69,7 +69,7 @@ public final class TestingMeta implements AutoCloseable {
     return MetaServiceGrpc.newBlockingStub(node.inProcessChannel());
   }
 
-  /** What an Iceberg client needs to write where this warehouse is. */
+  /** Returns the properties that an Iceberg client needs to write to this warehouse. */
   public Map<String, String> clientProperties() {
     return StorageProperties.format(
         new StorageConfig(StorageConfig.Kind.FOLDER, folder.resolve("objects").toString(), null));

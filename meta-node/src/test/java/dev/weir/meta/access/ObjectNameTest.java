@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ObjectNameTest {
 
   @Test
-  void shouldReadLevelsAndQuotedLevels() {
+  void shouldParsePlainAndQuotedLevels() {
     assertThat(ObjectName.parse("*").levels()).isEmpty();
     assertThat(ObjectName.parse("sales").levels()).containsExactly("sales");
     assertThat(ObjectName.parse("sales.\"a.b\".\"say \"\"hi\"\"\"").levels())
@@ -22,14 +22,14 @@ class ObjectNameTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "a.", ".a", "a..b", "\"a", "\"a\"b", "a\"b", "\"\""})
-  void shouldRefuseWhatIsNoName(String text) {
+  void shouldRejectMalformedNames(String text) {
     assertThatThrownBy(() -> ObjectName.parse(text))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST));
   }
 
   @Test
-  void shouldCoverItselfAndWhatIsBelow() {
+  void shouldCoverItselfAndItsDescendants() {
     ObjectName sales = ObjectName.parse("sales");
 
     assertThat(sales.covers(List.of("sales"))).isTrue();
@@ -39,18 +39,18 @@ class ObjectNameTest {
   }
 
   @Test
-  void shouldNotTakeADotInANameForALevel() {
-    // Given a grant on table c of namespace a.b, two levels
+  void shouldNotTreatADotWithinANameAsASeparator() {
+    // Given a grant on table c in the two-level namespace a.b
     ObjectName twoLevels = ObjectName.parse("a.b.c");
 
-    // Then a table of one namespace whose name holds a dot is another one
+    // Then it does not cover a table in a one-level namespace whose name contains a dot
     assertThat(twoLevels.covers(List.of("a", "b", "c"))).isTrue();
     assertThat(twoLevels.covers(List.of("a", "b.c"))).isFalse();
     assertThat(ObjectName.parse("a.\"b.c\"").covers(List.of("a", "b.c"))).isTrue();
   }
 
   @Test
-  void shouldMakeTheNamespacesAroundItVisible() {
+  void shouldMakeItsParentNamespacesVisible() {
     ObjectName table = ObjectName.parse("sales.eu.orders");
 
     assertThat(table.liesIn(List.of("sales"))).isTrue();

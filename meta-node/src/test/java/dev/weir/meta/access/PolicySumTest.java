@@ -44,11 +44,11 @@ class PolicySumTest {
 
   @Test
   void shouldLiftAMaskOnlyWhereARoleShowsTheValue() {
-    // Given a role that shows EU rows plainly and one that shows every row masked
+    // Given a role that shows EU rows unmasked and one that shows every row masked
     RoleGrant plainInEurope = select("a", EU);
     RoleGrant masked = masked("b", "", "ssn", "NULL");
 
-    // Then the value is seen in EU rows only
+    // Then the value is unmasked only in EU rows
     assertThat(sum(plainInEurope, masked).getColumnMasksMap())
         .containsExactly(Map.entry("ssn", "CASE WHEN (" + EU + ") THEN \"ssn\" ELSE (NULL) END"));
     assertThat(sum(select("a", ""), masked).getColumnMasksMap()).isEmpty();
@@ -65,7 +65,7 @@ class PolicySumTest {
   }
 
   @Test
-  void shouldNotBeFooledByTheCaseOfAColumn() {
+  void shouldMatchMaskedColumnsIgnoringCase() {
     assertThat(
             sum(masked("a", "", "SSN", "NULL"), masked("b", "", "ssn", "NULL")).getColumnMasksMap())
         .containsExactly(Map.entry("ssn", "NULL"));
@@ -95,7 +95,7 @@ class PolicySumTest {
   }
 
   @Test
-  void shouldChangeTheHashWithAnythingThatIsSeen() {
+  void shouldChangeTheHashWhenVisibleDataChanges() {
     assertThat(
             List.of(
                 sum().getHash(),
@@ -115,7 +115,10 @@ class PolicySumTest {
     assertThat(sum(select("a", EU)).getHash()).isEqualTo(sum(select("b", EU)).getHash());
   }
 
-  /** Result caches outlive a release: the hash of a policy is part of their keys. */
+  /**
+   * The hash must be stable, because it is part of the keys of result caches, which outlive a
+   * release.
+   */
   @Test
   void shouldKeepTheHashOfAPolicyAcrossReleases() {
     assertThat(sum(masked("a", EU, "ssn", "NULL")).getHash())

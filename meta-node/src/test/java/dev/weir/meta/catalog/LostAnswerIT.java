@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Commits whose answer is lost with the leader that made them: the write is sent again and is found
- * to be made already. What it wrote is then in use.
+ * Tests commits whose response is lost together with the leader. The write is resent and found to
+ * be already applied, so its files are in use and must not be deleted.
  */
 class LostAnswerIT {
   private static final Namespace NAMESPACE = Namespace.of("default");
@@ -73,7 +73,7 @@ class LostAnswerIT {
     store.close();
   }
 
-  /** What has been read is forgotten with each catalog. */
+  /** Returns a catalog with an empty metadata cache. */
   private WeirCatalog catalog(MetaLog log, @Nullable RequestId request) {
     return new WeirCatalog(context(log, request));
   }
@@ -83,7 +83,10 @@ class LostAnswerIT {
         "default", log, io, new MetadataCache(io), purges, store.locationOf("warehouse"), request);
   }
 
-  /** Sends each write again, as after a change of leader, and answers as the second time. */
+  /**
+   * Returns a log that sends each write twice, as after a leader change, and returns the second
+   * response.
+   */
   private MetaLog losing() {
     return new MetaLog() {
       @Override
@@ -99,7 +102,7 @@ class LostAnswerIT {
     };
   }
 
-  /** Takes a write into the log when the disk of the state has failed. */
+  /** Returns a log that accepts a write although the state's disk has failed. */
   private MetaLog withoutState() {
     return new MetaLog() {
       @Override
@@ -116,7 +119,7 @@ class LostAnswerIT {
   }
 
   @Test
-  void shouldKeepTheMetadataOfACommitThatOnlyTheLogHas() {
+  void shouldKeepTheMetadataOfACommitThatIsLoggedButNotApplied() {
     Table table = catalog(raft, null).createTable(NAME, SCHEMA, PartitionSpec.unpartitioned());
     append(table, "one.parquet");
 
@@ -176,7 +179,7 @@ class LostAnswerIT {
   }
 
   @Test
-  void shouldNotLeaveTheFileOfARequestThatWasMadeBefore() {
+  void shouldDeleteTheFileOfARepeatedRequest() {
     Table table = catalog(raft, null).createTable(NAME, SCHEMA, PartitionSpec.unpartitioned());
     RequestId request = RequestId.unique();
 
@@ -195,7 +198,7 @@ class LostAnswerIT {
   }
 
   @Test
-  void shouldTellAWriteThatWasSentAgainFromAnother() {
+  void shouldDistinguishAResentWriteFromARepeatedRequest() {
     RequestId request = RequestId.unique();
     assertThat(ConditionalWrite.of("default", request).commit(losing()).replayed()).isFalse();
     assertThat(ConditionalWrite.of("default", request).commit(raft).replayed()).isTrue();

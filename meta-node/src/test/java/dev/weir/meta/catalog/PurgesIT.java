@@ -79,8 +79,8 @@ class PurgesIT {
   }
 
   @Test
-  void shouldDeleteWhatANodeThatStoppedHasLeft() {
-    // Given a node that stops as soon as it has dropped a table
+  void shouldFinishThePurgeOfAStoppedNode() {
+    // Given a node that stops right after dropping a table
     Purges stopped = Purges.start(raft, io);
     stopped.close();
     WeirCatalog catalog = catalog(stopped);
@@ -96,7 +96,7 @@ class PurgesIT {
       TestingGroup.await(this::isNothingLeft);
       assertThat(files()).isEmpty();
 
-      // And a table of that name that comes after it stays.
+      // And a later table of the same name is not affected
       WeirCatalog again = catalog(next);
       again.createTable(NAME, SCHEMA, PartitionSpec.unpartitioned());
       assertThat(again.dropTable(NAME, false)).isTrue();

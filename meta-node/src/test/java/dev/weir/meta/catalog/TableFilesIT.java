@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tables that name files which are not theirs. */
+/** Tests tables that reference files outside their own directory. */
 class TableFilesIT {
   private static final TableIdentifier MINE = TableIdentifier.of("default", "mine");
 
@@ -108,7 +108,7 @@ class TableFilesIT {
   }
 
   @Test
-  void shouldRefuseAListOfFilesElsewhere() throws Exception {
+  void shouldRejectAManifestListOutsideTheWarehouse() throws Exception {
     append(mine, file(mine, "own.parquet"));
     TableOperations ops = ((BaseTable) mine).operations();
     TableMetadata base = ops.current();
@@ -136,7 +136,7 @@ class TableFilesIT {
   }
 
   @Test
-  void shouldRefuseAFolderForFilesThatIsNotTheTables() {
+  void shouldRejectADataPathOutsideTheTable() {
     assertThatThrownBy(
             () -> mine.updateProperties().set("write.data.path", other.location()).commit())
         .isInstanceOf(BadRequestException.class)

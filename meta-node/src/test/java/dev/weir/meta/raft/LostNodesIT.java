@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Thousands of commits of racing writers, while nodes are lost one after another. */
+/** Tests thousands of commits from racing writers while nodes fail one after another. */
 @Tag("long")
 class LostNodesIT {
   private static final long PATIENCE_MILLIS = 20_000;
@@ -25,13 +25,13 @@ class LostNodesIT {
   @TempDir Path folder;
 
   @Test
-  void shouldNeitherLoseNorDoubleACommitWhateverFails() throws Exception {
+  void shouldNeitherLoseNorDuplicateCommitsWhenNodesFail() throws Exception {
     try (TestingGroup group = TestingGroup.start(folder, SNAPSHOT_EVERY_ENTRIES, PATIENCE_MILLIS);
         RacingWriters writers = new RacingWriters(group, WRITERS, POINTERS)) {
       // Given writers that race for the same pointers
       writers.awaitMore(2_500);
 
-      // When the leader goes away and comes back
+      // When the leader stops and restarts
       int leader = group.awaitLeader();
       group.stop(leader);
       writers.awaitMore(500);
@@ -43,7 +43,7 @@ class LostNodesIT {
       group.stop(follower);
       group.wipe(follower);
       writers.awaitMore(500);
-      // Only when nobody has the whole log any more does it need a snapshot.
+      // The follower needs a snapshot only once no other node has the whole log.
       TestingGroup.await(() -> othersHavePurged(group, follower));
       group.start(follower);
       writers.awaitMore(2_000);
@@ -56,7 +56,7 @@ class LostNodesIT {
           });
       assertThat(first).hasPositiveValue();
 
-      // And all of them are restarted
+      // And all nodes are restarted
       group.stopAll();
       group.startAll();
       writers.awaitMore(2_500);
@@ -80,8 +80,8 @@ class LostNodesIT {
   }
 
   /**
-   * Where a node's log begins: not at 0 when it was given a snapshot instead. Empty while it has no
-   * log, as just after a snapshot, and while files come and go.
+   * Returns the first index of a node's log, which is above 0 if it received a snapshot. Empty
+   * while the node has no log, as just after a snapshot, or while segment files are being replaced.
    */
   private static OptionalLong firstLogEntry(Path dataFolder) {
     try (Stream<Path> walk = Files.walk(dataFolder)) {

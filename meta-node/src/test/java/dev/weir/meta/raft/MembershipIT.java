@@ -29,13 +29,15 @@ class MembershipIT {
 
   @Test
   @Tag("long")
-  void shouldGrowAndShrinkAgainAndAgainUnderManyWrites() throws Exception {
+  void shouldGrowAndShrinkRepeatedlyUnderManyWrites() throws Exception {
     changeMembersUnderWrites(32, SNAPSHOT_EVERY_ENTRIES, 500, 3, 5, 3, 5);
   }
 
   /**
-   * @param between commits after each change
-   * @param sizes of the group, one after another; the last is the largest
+   * Resizes the group while writers commit.
+   *
+   * @param between number of commits after each change
+   * @param sizes the successive group sizes; the last is the largest
    */
   private void changeMembersUnderWrites(
       int writerCount, long snapshotEveryEntries, int between, int... sizes) throws Exception {
@@ -43,22 +45,22 @@ class MembershipIT {
     try (TestingGroup group =
             TestingGroup.startOne(folder, most, snapshotEveryEntries, PATIENCE_MILLIS);
         RacingWriters writers = new RacingWriters(group, writerCount, writerCount)) {
-      // Given a group of one that has written more than its log still holds
+      // Given a single-member group whose log has already been purged
       writers.awaitMore(2 * (int) snapshotEveryEntries);
 
-      // When members come and go
+      // When members are added and removed
       for (int size : sizes) {
         changeSize(group, size);
         writers.awaitMore(between);
       }
 
-      // And all of them are restarted
+      // And all nodes are restarted
       group.stopAll();
       group.startAll();
       writers.awaitMore(between);
       writers.finish();
 
-      // Then no write is lost, and whoever has read all of them knows every member
+      // Then no write is lost, and every node that has caught up knows all members
       writers.assertNothingLostOrDoubled();
       for (int i = 0; i < most; i++) {
         assertThat(group.node(i).orElseThrow().status().peerIds()).hasSize(most);
@@ -78,14 +80,14 @@ class MembershipIT {
     int before = group.node(0).orElseThrow().status().peerIds().size();
     IntStream.range(before, size).forEach(group::start);
     group.node(0).orElseThrow().changeMembers(group.first(size), PATIENCE_MILLIS);
-    // They hear of it a moment after the leader has.
+    // Followers learn of the change shortly after the leader.
     TestingGroup.await(
         () ->
             IntStream.range(0, size)
                 .allMatch(i -> group.node(i).orElseThrow().status().peerIds().size() == size));
   }
 
-  /** Asked of a node that goes, to show that any may be asked. */
+  /** Requests the change on a departing node, to show that any node accepts it. */
   private static void shrink(TestingGroup group, int size) {
     int before = group.node(0).orElseThrow().status().peerIds().size();
     group.node(size).orElseThrow().changeMembers(group.first(before), PATIENCE_MILLIS);
@@ -94,13 +96,13 @@ class MembershipIT {
   }
 
   @Test
-  void shouldKeepAGroupOfOneThatNobodyJoins() {
+  void shouldKeepASingleMemberGroupWorkingWhenNewMembersAreDown() {
     try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
       // Given
       RaftNode node = group.node(0).orElseThrow();
       TestingGroup.awaitAnswer(() -> read(node));
 
-      // When nodes are to come that were never started
+      // When nodes that were never started are added
       assertThatThrownBy(() -> node.changeMembers(group.first(3), 2_000))
           .isInstanceOfSatisfying(
               WeirException.class,
@@ -109,7 +111,7 @@ class MembershipIT {
                 assertThat(e).hasMessageContaining("[n0] to [n0, n1, n2]");
               });
 
-      // Then it works as before, and takes them in when they come
+      // Then the group keeps working, and adds the nodes once they start
       TestingGroup.awaitAnswer(() -> read(node));
       assertThat(node.status().peerIds()).containsExactly("n0");
       assertThat(node.handOver()).isFalse();
@@ -121,14 +123,14 @@ class MembershipIT {
   }
 
   @Test
-  void shouldReadNothingFromANodeThatHasLeft() {
+  void shouldNotServeReadsFromARemovedNode() {
     try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
       // Given
       grow(group, 3);
       RaftNode left = group.node(2).orElseThrow();
       TestingGroup.awaitAnswer(() -> read(left));
 
-      // When it has left and the others have gone on
+      // When the node has been removed and the others have continued writing
       RaftNode node = group.node(0).orElseThrow();
       node.changeMembers(group.first(2), PATIENCE_MILLIS);
       for (int i = 0; i < 10; i++) {
@@ -143,7 +145,7 @@ class MembershipIT {
   }
 
   @Test
-  void shouldTakeInANewNodeAtTheAddressOfALostMember() {
+  void shouldAddANewNodeAtTheAddressOfALostMember() {
     try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
       // Given a new node that gets the heartbeats for a lost member
       grow(group, 3);

@@ -12,24 +12,24 @@ import org.junit.jupiter.api.Test;
 class MembershipStepsTest {
 
   @Test
-  void shouldTakeInOneAtATime() {
+  void shouldAddOneMemberAtATime() {
     assertThat(way(peers(0), peers(0, 1, 2))).containsExactly("[n0, n1]", "[n0, n1, n2]");
   }
 
   @Test
-  void shouldLetGoOneAtATime() {
+  void shouldRemoveOneMemberAtATime() {
     assertThat(way(peers(0, 1, 2, 3, 4), peers(0, 1, 2)))
         .containsExactly("[n0, n1, n2, n4]", "[n0, n1, n2]");
   }
 
   @Test
-  void shouldTakeInBeforeItLetsGo() {
+  void shouldAddBeforeRemoving() {
     assertThat(way(peers(0, 1, 2), peers(0, 1, 3)))
         .containsExactly("[n0, n1, n2, n3]", "[n0, n1, n3]");
   }
 
   @Test
-  void shouldLetGoAMemberWhoseAddressAnotherHasBeforeThatOneComes() {
+  void shouldRemoveAMemberBeforeReusingItsAddress() {
     RaftPeer fresh = RaftPeer.newBuilder().setId("fresh").setAddress("host:2").build();
     List<RaftPeer> wanted = List.of(peers(0).getFirst(), peers(1).getFirst(), fresh);
 
@@ -39,7 +39,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void shouldDoNothingWhenTheMembersAreThere() {
+  void shouldDoNothingWhenTheMembershipMatches() {
     assertThat(way(peers(0, 1, 2), peers(2, 0, 1))).isEmpty();
   }
 

@@ -25,10 +25,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Writers that race for the versions of a few pointers, through whichever node is up, until they
- * are told to finish. Each version is written twice: as the pointer, which must be unchanged since
- * it was read, and as a record of who made it, so that afterwards every acknowledged version can be
- * looked up.
+ * Writers that race to advance a few pointers through any available node until they are stopped.
+ * Each commit updates the pointer conditionally and records its writer, so that every acknowledged
+ * version can be verified afterwards.
  */
 final class RacingWriters implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -37,10 +36,10 @@ final class RacingWriters implements AutoCloseable {
   private final int pointers;
   private final AtomicInteger acknowledged = new AtomicInteger();
 
-  /** Which writer was told that it made which version. */
+  /** The writer whose commit was acknowledged, by version. */
   private final Map<String, String> winners = new ConcurrentHashMap<>();
 
-  /** Versions that two writers were told they had made. */
+  /** Versions that were acknowledged to two writers. */
   private final Queue<String> doubled = new ConcurrentLinkedQueue<>();
 
   private final List<Thread> threads = new ArrayList<>();
@@ -55,7 +54,7 @@ final class RacingWriters implements AutoCloseable {
     }
   }
 
-  /** Waits for {@code more} versions, as long as there is progress, however slow. */
+  /** Waits for {@code more} additional versions, for as long as any progress is made. */
   void awaitMore(int more) {
     int wanted = acknowledged.get() + more;
     for (int seen = acknowledged.get(); seen < wanted; seen = acknowledged.get()) {
@@ -69,7 +68,7 @@ final class RacingWriters implements AutoCloseable {
     while (!stopped) {
       RaftNode through = group.node(node).orElse(null);
       if (through == null) {
-        // Without a pause, writers that find no node keep the processors from starting one.
+        // Without a pause, writers that find no node would starve a starting node of CPU.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
       if (through == null || !attempt(through)) {
@@ -78,7 +77,7 @@ final class RacingWriters implements AutoCloseable {
     }
   }
 
-  /** False when the node is of no use at the moment. */
+  /** Attempts one commit. Returns false if the node is currently unavailable. */
   private boolean attempt(RaftNode node) {
     int pointer = ThreadLocalRandom.current().nextInt(pointers);
     String key = "pointer/" + pointer;
@@ -136,7 +135,7 @@ final class RacingWriters implements AutoCloseable {
         .build();
   }
 
-  /** What the state says: who made which version. */
+  /** Returns the writer of each version, as recorded in the state. */
   private static Map<String, String> recorded(RaftNode node) {
     Map<String, String> recorded = new ConcurrentHashMap<>();
     node.read(view -> view.scan(bytes("version/"), new byte[0], Integer.MAX_VALUE))
@@ -144,7 +143,7 @@ final class RacingWriters implements AutoCloseable {
     return recorded;
   }
 
-  /** The sum of all pointers: how many versions there are. */
+  /** Returns the total number of versions, which is the sum of all pointers. */
   private static int versions(RaftNode node) {
     List<StateView.Entry> entries =
         node.read(view -> view.scan(bytes("pointer/"), new byte[0], Integer.MAX_VALUE));
@@ -159,7 +158,9 @@ final class RacingWriters implements AutoCloseable {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  /** Asserts that each version has one winner, and every acknowledged one is on every node. */
+  /**
+   * Asserts that each version has one winner, and that every acknowledged version is on every node.
+   */
   void assertNothingLostOrDoubled() {
     assertThat(doubled).isEmpty();
     for (int i = 0; i < group.size(); i++) {
@@ -168,7 +169,7 @@ final class RacingWriters implements AutoCloseable {
     }
   }
 
-  /** Waits until each writer knows what became of its last write. */
+  /** Stops the writers and waits until each knows the outcome of its last write. */
   void finish() throws InterruptedException {
     stopped = true;
     for (Thread thread : threads) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftGroupIT {
   private static final long SNAPSHOT_EVERY_ENTRIES = 200;
 
-  /** Longer than the longest pause of a machine that has other things to do, too. */
+  /** A timeout that outlasts the longest pause of a busy machine. */
   private static final long PATIENCE_MILLIS = 20_000;
 
   @TempDir static Path folder;
@@ -42,13 +42,13 @@ class RaftGroupIT {
     try (RacingWriters writers = new RacingWriters(group, 16, 16)) {
       writers.awaitMore(100);
 
-      // When the leader goes away and comes back
+      // When the leader stops and restarts
       int leader = group.awaitLeader();
       group.stop(leader);
       writers.awaitMore(100);
       group.start(leader);
 
-      // And all of them are restarted
+      // And all nodes are restarted
       writers.awaitMore(100);
       group.stopAll();
       group.startAll();
@@ -76,7 +76,7 @@ class RaftGroupIT {
   }
 
   @Test
-  void shouldHandOverBeforeItLeaves() {
+  void shouldTransferLeadershipBeforeStopping() {
     int leader = group.awaitLeader();
     RaftNode node = group.node(leader).orElseThrow();
     write(node, "value");
@@ -121,7 +121,7 @@ class RaftGroupIT {
   }
 
   @Test
-  void shouldRefuseAChangeForAFullDiskWhicheverNodeIsAsked() {
+  void shouldRejectAWriteOnAnyNodeWhenTheDiskIsFull() {
     try (TestingGroup full = TestingGroup.startFull(folder.resolve("full"))) {
       full.awaitLeader();
       for (int i = 0; i < TestingGroup.NODES; i++) {
@@ -133,7 +133,10 @@ class RaftGroupIT {
     }
   }
 
-  /** Replayed is as good: the node sends a write again when its answer is late. */
+  /**
+   * Writes a value. REPLAYED also counts as success, because a node resends a write whose response
+   * is late.
+   */
   private static void write(RaftNode node, String value) {
     assertThat(node.write(put("key", value)).getStatus())
         .isIn(Outcome.Status.COMMITTED, Outcome.Status.REPLAYED);

@@ -11,14 +11,14 @@ class ReadIndexTest {
   private static final List<String> THREE = List.of("a", "b", "c");
 
   @Test
-  void shouldTakeWhatTheLeaderOfAMajorityHasApplied() {
+  void shouldUseTheAppliedIndexOfALeaderWithAMajority() {
     assertThat(ReadIndex.of(Map.of("a", leader(4, 70, THREE), "b", follower(4, 68)))).hasValue(70);
     assertThat(ReadIndex.of(Map.of("c", follower(4, 90), "a", leader(4, 70, THREE)))).hasValue(70);
     assertThat(ReadIndex.of(Map.of("a", leader(4, 70, List.of("a"))))).hasValue(70);
   }
 
   @Test
-  void shouldNotTrustALeaderWhoseGroupHasGoneOn() {
+  void shouldNotTrustADeposedLeader() {
     // Given a leader that was cut off while the others elected a new one
     NodeReport deposed = leader(4, 70, THREE);
 
@@ -30,18 +30,18 @@ class ReadIndexTest {
   }
 
   @Test
-  void shouldNotCountANodeThatHasNotHeardOfTheLeader() {
+  void shouldNotCountANodeInAnEarlierTerm() {
     assertThat(ReadIndex.of(Map.of("a", leader(4, 70, THREE), "b", follower(0, -1)))).isEmpty();
   }
 
   @Test
-  void shouldNotCountANodeThatIsNoMember() {
+  void shouldNotCountANonMember() {
     assertThat(ReadIndex.of(Map.of("a", leader(4, 70, THREE), "d", follower(4, 70)))).isEmpty();
   }
 
   @Test
   void shouldNeedBothMajoritiesWhileMembersChange() {
-    // Given a group that becomes one of five
+    // Given a group that is growing to five members
     NodeReport leader =
         leader(4, 70, List.of("a", "b", "c", "d", "e")).toBuilder()
             .addAllEarlierMembers(THREE)
@@ -55,7 +55,7 @@ class ReadIndexTest {
   }
 
   @Test
-  void shouldProveNothingWithoutALeader() {
+  void shouldReturnNoIndexWithoutALeader() {
     assertThat(
             ReadIndex.of(Map.of("a", follower(4, 70), "b", follower(4, 70), "c", follower(4, 70))))
         .isEmpty();

@@ -14,7 +14,7 @@ class ReadRoundsTest {
 
   @Test
   void shouldShareOnlyARoundThatBeginsLater() {
-    // Given a first round that is under way
+    // Given a first round in progress
     AtomicLong begun = new AtomicLong();
     Semaphore started = new Semaphore(0);
     Semaphore answered = new Semaphore(0);
@@ -29,12 +29,12 @@ class ReadRoundsTest {
     CompletableFuture<OptionalLong> first = rounds.join();
     started.acquireUninterruptibly();
 
-    // When two more come
+    // When two more reads arrive
     CompletableFuture<OptionalLong> second = rounds.join();
     CompletableFuture<OptionalLong> third = rounds.join();
     answered.release(3);
 
-    // Then they share the next one
+    // Then they share the next round
     assertThat(first.join()).hasValue(1);
     assertThat(second.join()).hasValue(2);
     assertThat(third.join()).hasValue(2);
@@ -43,7 +43,7 @@ class ReadRoundsTest {
   }
 
   @Test
-  void shouldGoOnAfterARoundThatFailed() {
+  void shouldContinueAfterAFailedRound() {
     AtomicLong begun = new AtomicLong();
     ReadRounds rounds =
         new ReadRounds(

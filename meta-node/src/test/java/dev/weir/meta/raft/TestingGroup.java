@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Three meta nodes in this JVM, on free ports, that can be stopped, wiped and started again. */
+/** A group of meta nodes in this JVM, on free ports, that can be stopped, wiped and restarted. */
 public final class TestingGroup implements AutoCloseable {
   public static final int NODES = 3;
 
@@ -56,7 +56,7 @@ public final class TestingGroup implements AutoCloseable {
     return group;
   }
 
-  /** A group whose disks have no room for changes. */
+  /** Starts a group whose disks appear to be full. */
   static TestingGroup startFull(Path folder) {
     TestingGroup group = new TestingGroup(folder, NODES, NODES, 200, 20_000);
     group.diskReserveBytes = Long.MAX_VALUE;
@@ -64,7 +64,7 @@ public final class TestingGroup implements AutoCloseable {
     return group;
   }
 
-  /** A group that one node founds; {@code size - 1} others can be started and taken in. */
+  /** Starts a single-member group. Up to {@code size - 1} other nodes can be started and added. */
   static TestingGroup startOne(
       Path folder, int size, long snapshotEveryEntries, long timeoutMillis) {
     TestingGroup group = new TestingGroup(folder, size, 1, snapshotEveryEntries, timeoutMillis);
@@ -72,12 +72,12 @@ public final class TestingGroup implements AutoCloseable {
     return group;
   }
 
-  /** How many nodes there may be. */
+  /** Returns the maximum number of nodes. */
   int size() {
     return peers.size();
   }
 
-  /** The first {@code count} nodes. */
+  /** Returns the first {@code count} nodes. */
   List<MetaConfig.Peer> first(int count) {
     return List.copyOf(peers.subList(0, count));
   }
@@ -126,7 +126,7 @@ public final class TestingGroup implements AutoCloseable {
     IntStream.range(0, size()).forEach(this::stop);
   }
 
-  /** Deletes everything that the node had on its disk. */
+  /** Deletes the node's data directory. */
   public void wipe(int node) {
     try (Stream<Path> walk = Files.walk(dataFolder(node))) {
       for (Path path : walk.sorted(Comparator.reverseOrder()).toList()) {
@@ -137,7 +137,7 @@ public final class TestingGroup implements AutoCloseable {
     }
   }
 
-  /** Starts a node with an empty disk and a new id at the same address, as a pod does. */
+  /** Starts a node with an empty disk and a new ID at the same address, like a replaced pod. */
   void replace(int node) {
     stop(node);
     wipe(node);
@@ -150,7 +150,7 @@ public final class TestingGroup implements AutoCloseable {
     return Optional.ofNullable(nodes.get(node));
   }
 
-  /** Waits for a leader that a majority knows. */
+  /** Waits for a leader that a majority recognizes. */
   public int awaitLeader() {
     int[] leader = {-1};
     await(
@@ -176,7 +176,9 @@ public final class TestingGroup implements AutoCloseable {
     return (leader + 1) % NODES;
   }
 
-  /** Repeats a call until the group answers: a busy machine may need longer than its timeout. */
+  /**
+   * Retries a call until the group responds, since a busy machine may exceed the call's timeout.
+   */
   static void awaitAnswer(Runnable call) {
     await(
         () -> {

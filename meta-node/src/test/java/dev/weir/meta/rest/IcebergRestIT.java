@@ -112,7 +112,7 @@ class IcebergRestIT {
 
   @ParameterizedTest
   @MethodSource("failures")
-  void shouldAnswerAFailureAsTheSpecificationSays(
+  void shouldReturnErrorsAsTheSpecificationDefines(
       String method, String path, String body, int status, String type) {
     RestResponse response =
         switch (method) {
@@ -130,7 +130,7 @@ class IcebergRestIT {
   }
 
   @Test
-  void shouldRefuseToCreateWhatIsThere() {
+  void shouldRefuseToCreateExistingObjects() {
     admin.createTable(namespace, "t");
 
     RestResponse again = admin.createTable(namespace, "t");
@@ -139,9 +139,9 @@ class IcebergRestIT {
     assertThat(json(again).at("/error/type").asText()).isEqualTo("AlreadyExistsException");
   }
 
-  /** Trino does not make a table where it is not told this. */
+  /** Trino cannot create a table in a namespace that reports no location. */
   @Test
-  void shouldTellWhereTheTablesOfANamespaceAre() {
+  void shouldReportTheLocationOfANamespace() {
     admin.createTable(namespace, "t");
 
     String folder =
@@ -173,7 +173,7 @@ class IcebergRestIT {
       admin.createTable(namespace, "t" + i);
     }
 
-    // When a table goes and one comes between two pages
+    // When one table is dropped and another is created between two pages
     JsonNode first = json(admin.get("v1/namespaces/" + namespace + "/tables?pageSize=3"));
     admin.delete(table("t2"));
     admin.createTable(namespace, "t0a");
@@ -191,7 +191,7 @@ class IcebergRestIT {
       listed.addAll(names(page));
     }
 
-    // Then no other is listed twice or left out
+    // Then no other table is repeated or skipped
     assertThat(listed).isEqualTo(created);
     assertThat(names(json(admin.get("v1/namespaces/" + namespace + "/tables")))).hasSize(7);
   }
@@ -203,7 +203,7 @@ class IcebergRestIT {
   }
 
   @Test
-  void shouldNotSendATableThatTheClientHas() {
+  void shouldReturnNotModifiedForAMatchingEtag() {
     String etag = admin.createTable(namespace, "t").headers().get("ETag");
 
     RestResponse unchanged = admin.get(table("t"), Map.of("If-None-Match", etag));
@@ -220,7 +220,7 @@ class IcebergRestIT {
   }
 
   @Test
-  void shouldMakeARepeatedRequestOnce() {
+  void shouldApplyARepeatedRequestOnce() {
     // Given
     String uuid = json(admin.createTable(namespace, "t")).at("/metadata/table-uuid").asText();
     Map<String, String> key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
@@ -239,7 +239,7 @@ class IcebergRestIT {
   }
 
   @Test
-  void shouldAnswerARepeatedDropAsTheFirst() {
+  void shouldReturnTheSameResponseToARepeatedDrop() {
     admin.createTable(namespace, "t");
     Map<String, String> key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
     String rename =
@@ -252,12 +252,12 @@ class IcebergRestIT {
   }
 
   @Test
-  void shouldCommitATransactionWholeOrNotAtAll() {
+  void shouldCommitATransactionAtomically() {
     // Given
     String one = json(admin.createTable(namespace, "one")).at("/metadata/table-uuid").asText();
     String two = json(admin.createTable(namespace, "two")).at("/metadata/table-uuid").asText();
 
-    // When one of its tables is another than it thinks
+    // When the UUID requirement of one table fails
     RestResponse refused =
         admin.post(
             "v1/transactions/commit",
@@ -269,7 +269,7 @@ class IcebergRestIT {
     assertThat(property("one")).isEmpty();
     assertThat(property("two")).isEmpty();
 
-    // And when they are what it thinks
+    // And when all requirements hold
     assertThat(
             admin
                 .post(
@@ -313,8 +313,8 @@ class IcebergRestIT {
   }
 
   @Test
-  void shouldKeepTenantsApart() {
-    // Given two tenants with the same names
+  void shouldIsolateTenants() {
+    // Given two tenants that use the same names
     String tenant = "t" + UUID.randomUUID();
     assertThat(meta.node().createTenant(new MetaConfig.Bootstrap(tenant, "admin", namespace, null)))
         .isPresent();
@@ -322,7 +322,7 @@ class IcebergRestIT {
     admin.createTable(namespace, "mine");
     admin.createTable(namespace, "same");
 
-    // Then neither sees the other's
+    // Then neither sees the other's tables
     assertThat(other.get(table("mine")).status()).isEqualTo(404);
     String theirs = json(other.createTable(namespace, "same")).get("metadata-location").asText();
     String ours = json(admin.get(table("same"))).get("metadata-location").asText();
@@ -331,7 +331,7 @@ class IcebergRestIT {
     assertThat(admin.get(table("same")).status()).isEqualTo(200);
     assertThat(json(other.get("v1/namespaces")).get("namespaces")).hasSize(1);
 
-    // And a table of one cannot be put where the other's are
+    // And neither can create a table in the other's location
     String location = ours.substring(0, ours.indexOf("/metadata/"));
     RestResponse refused =
         other.post(

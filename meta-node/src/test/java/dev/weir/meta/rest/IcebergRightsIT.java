@@ -51,7 +51,7 @@ class IcebergRightsIT {
   }
 
   @Test
-  void shouldHideWhatMayNotBeRead() {
+  void shouldHideUnreadableTables() {
     grant(Grant.newBuilder().setObject("default.orders").addPrivileges(Privilege.SELECT));
 
     assertThat(ada.get(ORDERS).status()).isEqualTo(200);
@@ -64,7 +64,7 @@ class IcebergRightsIT {
   }
 
   @Test
-  void shouldShowNothingToSomebodyWithoutARole() {
+  void shouldShowNothingToAUserWithoutPrivileges() {
     grant(Grant.newBuilder().setObject("other").addPrivileges(Privilege.SELECT));
 
     assertThat(json(ada.get("v1/namespaces")).get("namespaces")).isEmpty();
@@ -73,7 +73,7 @@ class IcebergRightsIT {
   }
 
   @Test
-  void shouldForbidWhatIsNotGranted() {
+  void shouldForbidOperationsThatAreNotGranted() {
     grant(Grant.newBuilder().setObject("default").addPrivileges(Privilege.SELECT));
 
     for (RestResponse refused :
@@ -93,7 +93,7 @@ class IcebergRightsIT {
   }
 
   @Test
-  void shouldAllowWhatIsGranted() {
+  void shouldAllowGrantedOperations() {
     grant(
         Grant.newBuilder()
             .setObject("default")
@@ -108,7 +108,7 @@ class IcebergRightsIT {
   }
 
   @Test
-  void shouldNotHandOutFilesPastAFilterOrMask() {
+  void shouldNotRevealFilesOfFilteredOrMaskedTables() {
     grant(
         Grant.newBuilder()
             .setObject("default.orders")
@@ -122,7 +122,7 @@ class IcebergRightsIT {
   }
 
   @Test
-  void shouldNotKnowSomebodyWhoIsGone() {
+  void shouldRejectAnUnknownPrincipal() {
     RestResponse refused = new TestingCalls(meta.node(), "default", "nobody").get("v1/namespaces");
 
     assertThat(refused.status()).isEqualTo(401);

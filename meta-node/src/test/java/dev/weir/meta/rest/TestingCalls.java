@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Requests to a node's router in the name of one principal, and their answers as JSON. */
+/** Sends requests to a node's router as one principal, and parses the responses as JSON. */
 public final class TestingCalls {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String COLUMNS =
@@ -61,7 +61,7 @@ public final class TestingCalls {
     return "{\"name\":\"" + name + "\",\"schema\":" + COLUMNS + "}";
   }
 
-  /** A commit that sets a property, provided that the table has that uuid. */
+  /** Returns the body of a commit that sets a property if the table has the given UUID. */
   public static String propertyCommit(String uuid, String key, String value) {
     return "{\"requirements\":[{\"type\":\"assert-table-uuid\",\"uuid\":\""
         + uuid

@@ -68,7 +68,7 @@ class MetaServiceIT {
   @BeforeAll
   static void startNode() {
     meta = TestingMeta.start(folder, new SettableClock(), new MetaConfig.Listen("127.0.0.1", 0));
-    // Over the network, so that the errors travel as they do in a cluster.
+    // Use the network, so that errors are serialized as they are in a cluster.
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", meta.node().grpcPort().orElseThrow())
             .usePlaintext()
@@ -94,7 +94,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldKnowAPrincipalByItsToken() {
+  void shouldAuthenticateAPrincipalByItsToken() {
     CreateTokenResponse token = token(0);
 
     Principal principal = authenticate(token.getToken());
@@ -116,15 +116,15 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldSayWhenATokenExpiresAndForgetItThen() {
-    // Given one that expires in an hour
+  void shouldReportATokensExpiryAndDeleteItAfterwards() {
+    // Given a token that expires in an hour
     CreateTokenResponse expiring = token(3_600);
     CreateTokenResponse lasting = token(0);
     assertThat(expiring.getExpiresEpochMillis() - expiring.getCreatedEpochMillis())
         .isEqualTo(3_600_000);
     assertThat(lasting.getExpiresEpochMillis()).isZero();
 
-    // When the hour is over and another is made
+    // When the hour has passed and another token is created
     NOW.updateAndGet(now -> now.plus(Duration.ofHours(1)));
     assertThat(ids()).contains(expiring.getTokenId());
     CreateTokenResponse next = token(60);
@@ -148,10 +148,10 @@ class MetaServiceIT {
     service.createToken(
         CreateTokenRequest.newBuilder().setTenant("default").setPrincipal("admin").build());
 
-    // When one has expired
+    // When one token has expired
     NOW.updateAndGet(now -> now.plus(Duration.ofMinutes(1)));
 
-    // Then there is room
+    // Then another token can be created
     token(0);
     assertFails(() -> token(0), ErrorCode.BAD_REQUEST);
     service.deletePrincipal(
@@ -168,7 +168,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldRefuseATokenAtOnceThatWasRevoked() {
+  void shouldRejectARevokedTokenImmediately() {
     // Given a token that is in the cache
     CreateTokenResponse token = token(0);
     authenticate(token.getToken());
@@ -186,7 +186,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldForgetATokenWithItsPrincipal() {
+  void shouldRevokeTokensWhenTheirPrincipalIsDeleted() {
     CreateTokenResponse token = token(0);
     putRole("readers-" + ada, select("default", ""));
 
@@ -210,7 +210,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldNotTellTokensWhenListingThem() {
+  void shouldOmitSecretsWhenListingTokens() {
     CreateTokenResponse token = token(0);
 
     String listed =
@@ -220,7 +220,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldResolveWithTheSumOfTheRoles() {
+  void shouldResolveWithTheCombinedPolicyOfAllRoles() {
     // Given
     putRole("europe-" + ada, select("default.orders", "region = 'EU'"));
     putRole("us-" + ada, select("default", "region = 'US'"));
@@ -239,7 +239,7 @@ class MetaServiceIT {
     assertThat(before.getRelations(1).getPolicy().getPrivilegesList()).isEmpty();
     assertThat(before.getRelations(1).getPolicy().getHash()).isNotEmpty();
 
-    // And the hash moves with the policy, the version with the write
+    // And the hash changes with the policy, and the version with the write
     putRole("us-" + ada, select("default", ""));
     ResolveResponse after = resolve("orders", "none");
     assertThat(after.getRelations(0).getPolicy().getRowFiltersList()).isEmpty();
@@ -251,7 +251,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldNotTellOfATableThatIsNotGranted() {
+  void shouldHideATableThatIsNotGranted() {
     assertThat(resolve("orders").getRelations(0).getKind())
         .isEqualTo(RelationKind.RELATION_KIND_UNSPECIFIED);
     assertThat(listed()).isEmpty();
@@ -263,7 +263,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldRefuseGrantsThatMeanNothing() {
+  void shouldRejectInvalidGrants() {
     Grant.Builder noPrivilege = Grant.newBuilder().setObject("default");
     Grant.Builder filterWithoutSelect =
         Grant.newBuilder()
@@ -278,7 +278,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldSetMembershipInOnePlace() {
+  void shouldSetMembershipOnlyThroughRoles() {
     putRole("readers-" + ada, select("default", ""));
     Principal asAnswered = authenticate(token(0).getToken());
 
@@ -292,7 +292,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldSayWhatIsNotThere() {
+  void shouldReportMissingObjects() {
     assertFails(
         () ->
             service.createToken(
@@ -332,7 +332,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldTellItsStatus() {
+  void shouldReportItsStatus() {
     assertThat(service.getStatus(GetStatusRequest.getDefaultInstance()).getLeaderId())
         .isEqualTo("meta-0");
     assertThat(
@@ -344,7 +344,7 @@ class MetaServiceIT {
   }
 
   @Test
-  void shouldRefuseToChangeTheMembersOfALaptop() {
+  void shouldRefuseToChangeMembersInStandaloneMode() {
     ChangeMembersRequest.Builder three = ChangeMembersRequest.newBuilder();
     for (String id : List.of("meta-0", "meta-1", "meta-2")) {
       three.addMembers(Member.newBuilder().setId(id).setHost("127.0.0.1").setPort(7000));

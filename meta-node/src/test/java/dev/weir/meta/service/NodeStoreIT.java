@@ -92,7 +92,7 @@ class NodeStoreIT {
   }
 
   @Test
-  void shouldListNodesOfOneClusterAsTheySaidLast() {
+  void shouldListAClustersNodesAsLastReported() {
     renew("a", "a-2", 10_000);
     renew("a", "a-1", 10_000);
     renew("ab", "other", 10_000);
@@ -116,7 +116,7 @@ class NodeStoreIT {
   }
 
   @Test
-  void shouldSayWhichNodesAreToTakeNoQueriesWhateverTheySay() {
+  void shouldMarkDrainingNodesRegardlessOfTheirRenewals() {
     renew("a", "a-1", 60_000);
     renew("a", "a-2", 60_000);
     renew("ab", "a-1", 60_000);
@@ -128,7 +128,8 @@ class NodeStoreIT {
     assertThat(nodes.list("a").getLast().getDrainingSinceEpochMillis()).isEqualTo(105);
     assertThat(nodes.list("ab").getFirst().getAccepting()).isTrue();
 
-    // A renewal does not take it back, and who is to go already keeps the time.
+    // A renewal does not cancel the drain, and a node that is already draining keeps its start
+    // time.
     pass(100);
     renew("a", "a-2", 60_000);
     drain("a", "a-1", "a-2");
@@ -145,7 +146,7 @@ class NodeStoreIT {
   }
 
   @Test
-  void shouldRefuseToDrainWithoutEnd() {
+  void shouldLimitTheNumberOfDrainingNodes() {
     String[] many = IntStream.range(0, 1_001).mapToObj(i -> "n" + i).toArray(String[]::new);
 
     assertThatThrownBy(() -> drain("a", many))
@@ -154,7 +155,7 @@ class NodeStoreIT {
   }
 
   @Test
-  void shouldBelieveANodeUntilItsLeaseEndsWithoutAWrite() {
+  void shouldExpireALeaseWithoutAWrite() {
     renew("a", "a-1", 10_000);
 
     pass(9_999);
@@ -168,7 +169,7 @@ class NodeStoreIT {
   }
 
   @Test
-  void shouldMakeOneLogEntryOfARenewalWhateverItSweeps() {
+  void shouldWriteOneLogEntryPerRenewalIncludingTheSweep() {
     for (int i = 0; i < 20; i++) {
       renew("a", "old-" + i, 1_000);
     }
@@ -177,14 +178,15 @@ class NodeStoreIT {
     renew("b", "new", 10_000);
 
     assertThat(writes).hasValue(21);
-    // A clock that goes back shows what is still kept: only what was not swept.
+    // Turning the clock back reveals the leases that are still stored: only those that were not
+    // swept.
     pass(-1_000);
     assertThat(ids("a")).isEmpty();
     assertThat(ids("b")).containsExactly("new");
   }
 
   @Test
-  void shouldGiveWhoComesTheSeatOfOneThatHasGone() {
+  void shouldGiveANewNodeTheSlotOfADepartedNode() {
     renew("a", "a-1", 60_000);
     renew("a", "a-2", 60_000);
     renew("ab", "other", 60_000);
@@ -202,7 +204,7 @@ class NodeStoreIT {
   }
 
   @Test
-  void shouldLetANodeLeaveAtOnce() {
+  void shouldReleaseALeaseImmediately() {
     renew("a", "a-1", 10_000);
     renew("a", "a-1", 0);
 
@@ -219,7 +221,7 @@ class NodeStoreIT {
     "a, id, host, 65536, 1000",
     "a, id, host, 1, 60001"
   })
-  void shouldRefuseWhatNoGatewayCouldUse(
+  void shouldRejectInvalidRegistrations(
       String cluster, String id, String host, int port, int ttlMillis) {
     ComputeNode node =
         node(cluster == null ? "" : cluster, id == null ? "" : id)

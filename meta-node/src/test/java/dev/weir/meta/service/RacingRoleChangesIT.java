@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Administrators who change one role at the same time: each of their changes takes effect. */
+/** Checks that concurrent changes to one role all take effect. */
 class RacingRoleChangesIT {
   private static final int WRITERS = 8;
   private static final int CHANGES_OF_WRITER = 10;
@@ -39,7 +39,7 @@ class RacingRoleChangesIT {
     try (TestingMeta meta = TestingMeta.start(folder)) {
       MetaServiceBlockingStub service =
           MetaServiceGrpc.newBlockingStub(meta.node().inProcessChannel());
-      // Given a role with what will be taken from it
+      // Given a role with the members and grants that will be removed
       Role.Builder before = Role.newBuilder().setTenant("default").setName("analyst");
       for (String name : names()) {
         before.addMembers("old-" + name).addGrants(select("old." + name));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RoleChangeTest {
 
   @Test
-  void shouldAddToTheGrantWithoutConditionsAndLeaveTheOthersAlone() {
+  void shouldExtendOnlyTheUnrestrictedGrant() {
     GrantRecord filtered = grant("sales.orders", Privilege.SELECT).setRowFilter("a = 1").build();
     GrantRecord plain = grant("sales.orders", Privilege.SELECT).setBound(true).build();
 
@@ -32,7 +32,7 @@ class RoleChangeTest {
   }
 
   @Test
-  void shouldTakeFiltersAndMasksAwayWithSelect() {
+  void shouldRemoveFiltersAndMasksWithSelect() {
     GrantRecord filtered =
         grant("sales", Privilege.SELECT, Privilege.UPDATE)
             .setRowFilter("a = 1")
@@ -56,7 +56,7 @@ class RoleChangeTest {
   }
 
   @Test
-  void shouldRefuseWhatMeansNothing() {
+  void shouldRejectInvalidChanges() {
     for (PrivilegeChange change :
         List.of(
             change("sales..orders", Privilege.SELECT),

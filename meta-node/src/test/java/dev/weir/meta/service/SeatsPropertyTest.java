@@ -28,7 +28,7 @@ class SeatsPropertyTest {
     return nodes.stream().map(ComputeNodeRecord::getSeat).toList();
   }
 
-  /** All renew their leases once, one behind the other, but the dead one. */
+  /** Renews the lease of every node except the dead one, in order. */
   private static void renew(List<ComputeNodeRecord> nodes, int dead, long now) {
     for (int i = 0; i < nodes.size(); i++) {
       if (i != dead) {
@@ -42,7 +42,7 @@ class SeatsPropertyTest {
   }
 
   @Property
-  void shouldGiveEachASeatOfItsOwnHoweverTheyCame(
+  void shouldAssignDistinctSlotsInAnyJoinOrder(
       @ForAll @Size(min = 1, max = 8) List<@IntRange(max = 5) Integer> seatsBefore) {
     List<ComputeNodeRecord> nodes = new ArrayList<>();
     for (int i = 0; i < seatsBefore.size(); i++) {
@@ -57,7 +57,7 @@ class SeatsPropertyTest {
   }
 
   @Property
-  void shouldPutWhoComesWhereSomebodyDiedAndNobodyElse(
+  void shouldGiveADeadNodesSlotToItsReplacementAndMoveNoOthers(
       @ForAll @IntRange(min = 1, max = 8) int count,
       @ForAll @IntRange(max = 7) int number,
       @ForAll @IntRange(min = 1, max = 20) int secondsLater) {
@@ -69,7 +69,7 @@ class SeatsPropertyTest {
     List<Integer> before = seats(nodes);
     boolean came = false;
 
-    // The new one comes before or after the lease of the dead one has ended.
+    // The new node joins either before or after the dead node's lease expires.
     for (int second = 1; second <= 25; second++) {
       long now = 1_000 + 1_000L * second;
       if (dead >= 0 && now >= nodes.get(dead).getExpiresMillis()) {
@@ -91,7 +91,7 @@ class SeatsPropertyTest {
   }
 
   @Example
-  void shouldGiveBackTheSeatOfOneThatWasOnlyLate() {
+  void shouldReturnTheSlotOfANodeThatWasOnlyLate() {
     ComputeNodeRecord late = node("late", 1, 0, 1_000);
     ComputeNodeRecord other = node("other", 2, 0, 9_000);
     ComputeNodeRecord came = node("new", 3, 2_000, 9_000);

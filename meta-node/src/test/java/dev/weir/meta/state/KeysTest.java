@@ -23,7 +23,7 @@ class KeysTest {
   }
 
   @Test
-  void shouldNotMixTenantsWhoseNamesBeginAlike() {
+  void shouldSeparateTenantsWithACommonNamePrefix() {
     assertThat(startsWith(Keys.relation("acme2", List.of("n"), "x"), Keys.relations("acme")))
         .isFalse();
     assertThat(startsWith(Keys.relation("acme", List.of("n"), "x"), Keys.relations("acme")))
@@ -31,7 +31,7 @@ class KeysTest {
   }
 
   @Test
-  void shouldKeepANamespaceApartFromThoseBelowAndBeside() {
+  void shouldSeparateANamespaceFromItsChildrenAndSiblings() {
     byte[] prefix = Keys.relationsIn("t", List.of("a"));
 
     assertThat(startsWith(Keys.relation("t", List.of("a"), "x"), prefix)).isTrue();
@@ -53,7 +53,7 @@ class KeysTest {
   }
 
   @Test
-  void shouldTakeAnyPrintableName() {
+  void shouldAcceptAnyPrintableName() {
     assertThat(Names.check("table", "Größe 国 😀 a.b/c")).isEqualTo("Größe 国 😀 a.b/c");
     assertThatThrownBy(() -> Names.check("table", "x".repeat(Names.LENGTH_MAX + 1)))
         .isInstanceOf(WeirException.class);

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever became of the administrator's token, the next start lets the folder's owner in. */
+/**
+ * Checks that a restart restores the data directory owner's access, however the administrator's
+ * token was lost.
+ */
 class AdminAccessIT {
   @TempDir Path folder;
 
@@ -55,7 +58,7 @@ class AdminAccessIT {
 
   @ParameterizedTest
   @EnumSource(Loss.class)
-  void shouldLetTheOwnerOfTheFolderInAgain(Loss loss) throws Exception {
+  void shouldRestoreAccessForTheOwnerOfTheDataDirectory(Loss loss) throws Exception {
     // Given
     String before;
     try (TestingLocal weir = new TestingLocal(folder)) {
@@ -80,7 +83,7 @@ class AdminAccessIT {
   }
 
   @Test
-  void shouldKeepATokenThatIsGood() throws Exception {
+  void shouldKeepAValidToken() throws Exception {
     String before;
     try (TestingLocal weir = new TestingLocal(folder)) {
       before = weir.node().adminToken();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is found in the audit log after it was done through the doors of the process. */
+/** Checks the audit log entries for actions performed through each API. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -57,7 +57,7 @@ class AuditIT {
   }
 
   @Test
-  void shouldShowSignInsGoodAndBad() {
+  void shouldRecordSuccessfulAndFailedSignIns() {
     // Given
     TestingApi nobody = new TestingApi(base, null);
     TestingApi user = admin.asNewUser("signer", meta);
@@ -86,7 +86,7 @@ class AuditIT {
   }
 
   @Test
-  void shouldShowEditsAndViewsAndAViewOnceAMinute() {
+  void shouldRecordEditsAndAtMostOneViewPerMinute() {
     // Given
     TestingApi user = admin.asNewUser("editor", meta);
 
@@ -117,7 +117,7 @@ class AuditIT {
   }
 
   @Test
-  void shouldOmitTheReadsOfReconcilersAndOfNoUser() {
+  void shouldOmitReadsOfTheReconcilerButNotOfUsers() {
     // Given
     TestingApi user = admin.asNewUser("hider", meta);
     admin.succeed("CREATE TABLE polled (id BIGINT PRIMARY KEY)");
@@ -152,7 +152,7 @@ class AuditIT {
   }
 
   @Test
-  void shouldShowTokensMadeAndRevoked() {
+  void shouldRecordCreatedAndRevokedTokens() {
     // Given
     TestingApi user = admin.asNewUser("maker", meta);
 
@@ -170,8 +170,8 @@ class AuditIT {
   }
 
   @Test
-  void shouldShowWhoGrantedWhatToWhom() {
-    // Given a second administrator, so that the log has only what this test does
+  void shouldRecordGrantsWithGrantorAndGrantee() {
+    // Given a second administrator, whose log contains only this test's actions
     TestingApi boss = newAdmin("boss");
     boss.succeed("CREATE TABLE granted (id BIGINT, PRIMARY KEY (id))");
 
@@ -205,7 +205,7 @@ class AuditIT {
   }
 
   @Test
-  void shouldShowChangesOfTablesBySqlAndByIcebergRestWithoutRowValues() {
+  void shouldRecordTableChangesBySqlAndIcebergRestWithoutRowValues() {
     // Given
     TestingApi owner = newAdmin("owner");
     String tables = "/iceberg/v1/namespaces/default/tables";
@@ -237,8 +237,8 @@ class AuditIT {
   }
 
   @Test
-  void shouldShowWhatWasRefusedAtEachDoor() {
-    // Given what a user may see and not change
+  void shouldRecordDeniedRequestsOnEveryApi() {
+    // Given objects that a user may view but not change
     admin.succeed("CREATE TABLE refused (id BIGINT, PRIMARY KEY (id))");
     assertThat(put(admin, "/api/v1/dashboards/admins", DASHBOARD.formatted("admins")))
         .isEqualTo(200);
@@ -259,7 +259,7 @@ class AuditIT {
         .isEqualTo(403);
     assertThat(user.get(AUDIT + "?limit=1").statusCode()).isEqualTo(403);
 
-    // Then once each, and no values
+    // Then each denial is recorded once, without values
     List<String> log = log("climber2");
     assertThat(log).hasSize(8).allMatch(line -> line.endsWith(" PERMISSION_DENIED"));
     assertThat(log.removeLast()).startsWith("climber2 query ").contains("DELETE", "refused");
@@ -278,7 +278,7 @@ class AuditIT {
   }
 
   @Test
-  void shouldBePagedToItsEnd() {
+  void shouldPageThroughAllEntries() {
     // Given
     TestingApi user = admin.asNewUser("pager", meta);
     for (int i = 0; i < 7; i++) {
@@ -304,13 +304,13 @@ class AuditIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"limit=0", "limit=1001", "limit=-1", "limit=x", "before=x", "before=1-"})
-  void shouldSayWhatIsWrong(String query) {
+  void shouldRejectInvalidQueryParameters(String query) {
     HttpResponse<String> answer = admin.get(AUDIT + "?" + query);
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
     assertThat(TestingApi.error(answer).path("code").asText()).isEqualTo("BAD_REQUEST");
   }
 
-  /** An administrator's entries as lines, newest first. */
+  /** Returns a user's audit entries as lines, newest first. */
   private List<String> log(String user) {
     JsonNode page =
         TestingApi.json(admin.get(AUDIT + "?limit=1000" + (user == null ? "" : "&user=" + user)));

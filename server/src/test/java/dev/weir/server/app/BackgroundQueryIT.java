@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Statements that are jobs, through the calls of all statements. */
+/** Tests background queries through the regular query API. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -40,8 +40,8 @@ class BackgroundQueryIT {
   }
 
   @Test
-  void shouldKeepTheResultOfAQuery() {
-    // Given more rows than one part has
+  void shouldStoreTheResultOfAQuery() {
+    // Given more rows than fit in one result part
     HttpResponse<String> answer = submit("SELECT number AS n, 'é' AS t FROM numbers(25000)");
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
     String id = TestingApi.json(answer).path("id").asText();
@@ -68,14 +68,14 @@ class BackgroundQueryIT {
             BodyHandlers.ofByteArray());
     assertThat(arrow.body()).hasSizeGreaterThan(25_000 * 8);
 
-    // and nobody else sees it
+    // And other users cannot see it
     TestingApi other = admin.asNewUser("stranger", meta);
     assertThat(other.get("/api/v1/queries/" + id).statusCode()).isEqualTo(404);
     assertThat(admin.get("/api/v1/jobs").body()).contains(id);
   }
 
   @Test
-  void shouldChangeDataOnceAndRefuseWhatIsWrongAtOnce() {
+  void shouldChangeDataOnceAndRejectInvalidStatementsImmediately() {
     admin.succeed("CREATE TABLE later (id BIGINT, PRIMARY KEY (id))");
     String id = TestingApi.json(submit("INSERT INTO later VALUES (1), (2)")).path("id").asText();
     assertThat(admin.await(id).path("state").asText()).isEqualTo("SUCCEEDED");

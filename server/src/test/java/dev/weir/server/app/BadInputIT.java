@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bad and extreme input for statements that change something, on the laptop's whole node. */
+/** Tests write statements with invalid and extreme input on a complete standalone node. */
 @Timeout(120)
 class BadInputIT {
   private static final int COLUMNS = 10_000;
@@ -97,7 +97,7 @@ class BadInputIT {
         "PRAGMA enable_external_access",
         "EXPORT DATABASE '@FILE@.out'"
       })
-  void shouldRefuseWhatWouldLeaveTheCatalog(String template) throws IOException {
+  void shouldRejectAccessOutsideTheCatalog(String template) throws IOException {
     WeirException failure;
     try (UncalledHost host = new UncalledHost()) {
       failure =
@@ -154,7 +154,7 @@ class BadInputIT {
   }
 
   @Test
-  void shouldNotLetAViewLeadBackToItself() {
+  void shouldRejectCyclicViews() {
     node.run("CREATE VIEW a AS SELECT * FROM t");
     node.run("CREATE VIEW b AS SELECT * FROM a");
 
@@ -168,7 +168,7 @@ class BadInputIT {
   }
 
   @Test
-  void shouldKeepNumbersAtTheEdges() {
+  void shouldPreserveExtremeNumbers() {
     node.run(
         "CREATE TABLE edges (id INT PRIMARY KEY, d DOUBLE, f FLOAT, b BIGINT, n DECIMAL(38,0))");
     node.run(
@@ -185,7 +185,7 @@ class BadInputIT {
                 + "\"99999999999999999999999999999999999999\"],"
                 + "[\"-Infinity\",\"Infinity\",0,\"-99999999999999999999999999999999999999\"],"
                 + "[0.0,1.4E-45,1,\"0\"],[1.7976931348623157E308,3.4028235E38,-1,\"1\"]]");
-    // Pruning by bounds must not lose what has none.
+    // Pruning by min/max bounds must not drop values such as NaN, which the bounds do not cover.
     assertThat(node.run("SELECT id FROM edges WHERE isnan(d)")).isEqualTo("[[1]]");
     assertThat(node.run("SELECT id FROM edges WHERE d = 'nan'::DOUBLE")).isEqualTo("[[1]]");
     assertThat(node.run("SELECT id FROM edges WHERE d > 1e308 ORDER BY id"))
@@ -204,7 +204,7 @@ class BadInputIT {
   }
 
   @Test
-  void shouldKeepTimesAtTheEdges() {
+  void shouldPreserveExtremeDatesAndTimes() {
     node.run("CREATE TABLE times (id INT PRIMARY KEY, d DATE, t TIMESTAMP, z TIMESTAMPTZ, c TIME)");
     String values =
         "(1, DATE '0001-01-01', TIMESTAMP '0001-01-01 00:00:00', TIMESTAMPTZ '1900-01-01 00:00:00Z',"
@@ -236,7 +236,7 @@ class BadInputIT {
   }
 
   @Test
-  void shouldTakeUnicodeNames() throws IOException {
+  void shouldAcceptUnicodeNames() throws IOException {
     Path csv = folder.resolve("data/ü.csv");
     Files.writeString(csv, "имя,ключ 🔑\nжук,2\n");
     String upload = node.upload(csv);
@@ -260,7 +260,7 @@ class BadInputIT {
   }
 
   @Test
-  void shouldNameFaultsOfTextOutsideOfTheBasicPlane() throws IOException {
+  void shouldReportErrorsInTextWithSupplementaryCharacters() throws IOException {
     Path csv = folder.resolve("data/bad.csv");
     Files.writeString(csv, "id,s\n😀,x\n");
     String upload = node.upload(csv);

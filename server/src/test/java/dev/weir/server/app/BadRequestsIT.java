@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the doors for queries refuse: each with a code, at once, and the process lives. */
+/**
+ * Checks that the query API rejects bad requests immediately with an error code, and that the
+ * process survives them.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -69,7 +72,7 @@ class BadRequestsIT {
         "{\"sql\": \"SELECT ?\", \"parameters\": [[1]]} | list",
         "{\"sql\": \"SELECT ?\", \"parameters\": 1} | line 1",
       })
-  void shouldSayWhatIsWrongInABody(String body, String said) {
+  void shouldExplainAnInvalidBody(String body, String said) {
     HttpResponse<String> answer = admin.post(QUERIES, body);
 
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
@@ -80,7 +83,7 @@ class BadRequestsIT {
   }
 
   @Test
-  void shouldRefuseOtherKindsOfBodiesAndMethods() {
+  void shouldRejectUnsupportedContentTypesAndMethods() {
     HttpResponse<String> text =
         TestingApi.send(
             admin
@@ -102,7 +105,7 @@ class BadRequestsIT {
   }
 
   @Test
-  void shouldRefuseAStatementThatIsTooLongAndABodyThatNoStatementNeeds() {
+  void shouldRejectOversizedStatementsAndBodies() {
     HttpResponse<String> statement =
         admin.post(QUERIES, "{\"sql\": \"SELECT '" + "x".repeat(10 * MB) + "'\"}");
     assertThat(statement.statusCode()).isEqualTo(413);
@@ -117,7 +120,7 @@ class BadRequestsIT {
   }
 
   @Test
-  void shouldRefuseABodyThatDoesNotSayHowLongItIs() {
+  void shouldRejectAnOversizedBodyWithoutContentLength() {
     byte[] huge = " ".repeat(33 * MB).getBytes(StandardCharsets.US_ASCII);
     HttpResponse<String> answer =
         TestingApi.send(
@@ -132,7 +135,7 @@ class BadRequestsIT {
   }
 
   @Test
-  void shouldSurviveARequestThatBreaksOff() throws Exception {
+  void shouldSurviveAnAbortedRequest() throws Exception {
     for (String path : new String[] {QUERIES, "/api/v1/uploads/default.nothing?format=csv"}) {
       try (Socket socket = new Socket(base.getHost(), base.getPort())) {
         OutputStream out = socket.getOutputStream();
@@ -160,7 +163,7 @@ class BadRequestsIT {
   }
 
   @Test
-  void shouldRefuseEveryTokenThatIsNotOne() {
+  void shouldRejectEveryInvalidToken() {
     for (String header :
         new String[] {
           "Bearer",
@@ -182,7 +185,7 @@ class BadRequestsIT {
   }
 
   @Test
-  void shouldRefuseATokenAsSoonAsItIsRevokedOrItsUserIsGone() {
+  void shouldRejectATokenAsSoonAsItIsRevokedOrItsUserIsDropped() {
     // Given
     admin.succeed("CREATE USER carol");
     CreateTokenResponse one = TestingApi.newToken("carol", meta);

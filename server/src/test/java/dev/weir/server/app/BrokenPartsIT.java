@@ -14,12 +14,12 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What probes are told when a part does not work. */
+/** Checks the health probes' responses when a component has failed. */
 class BrokenPartsIT {
   @TempDir Path temp;
 
   @Test
-  void shouldNameThePartThatDoesNotWork() throws Exception {
+  void shouldNameTheFailedComponent() throws Exception {
     try (TestingLocal local = new TestingLocal(temp.resolve("data"))) {
       // Given
       LocalNode node = local.node();

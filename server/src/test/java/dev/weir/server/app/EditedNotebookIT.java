@@ -17,7 +17,7 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A notebook that somebody writes and runs, cell by cell. */
+/** Tests editing and running a notebook cell by cell. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -62,8 +62,8 @@ class EditedNotebookIT {
   }
 
   @Test
-  void shouldRunACellThatReadsAnotherAndKeepWhatItGave() throws InterruptedException {
-    // Given a notebook of which one cell is still empty
+  void shouldRunACellThatReadsAnotherAndStoreItsResult() throws InterruptedException {
+    // Given a notebook with one empty cell
     TestingApi admin = new TestingApi(base, node.adminToken());
     admin.succeed("CREATE TABLE days (day DATE, PRIMARY KEY (day))");
     admin.succeed("INSERT INTO days VALUES ('2001-01-01'), ('2001-01-02'), ('2001-01-03')");
@@ -91,7 +91,7 @@ class EditedNotebookIT {
     }
     assertThat(results.at("/0/rows").toString()).isEqualTo("[[2]]");
 
-    // and who may not read the table sees no result, may run nothing and change nothing
+    // And a user who may not read the table sees no result and can neither run nor edit
     TestingApi other = admin.asNewUser("proofreader", meta);
     assertThat(TestingApi.json(other.get(PATH + "/results"))).isEmpty();
     assertThat(TestingApi.json(other.get(PATH)).path("editable").asBoolean()).isFalse();
@@ -104,7 +104,7 @@ class EditedNotebookIT {
     assertThat(TestingApi.error(put(other, notebook, 1)).path("code").asText())
         .isEqualTo("PERMISSION_DENIED");
 
-    // and of two who save, the second one is told
+    // And the second of two concurrent saves gets a conflict
     assertThat(TestingApi.error(put(admin, notebook, 0)).path("code").asText())
         .isEqualTo("COMMIT_CONFLICT");
     assertThat(admin.delete(PATH).statusCode()).isEqualTo(204);
@@ -112,7 +112,7 @@ class EditedNotebookIT {
   }
 
   @Test
-  void shouldTakeAThousandCellsAndRefuseWhatIsTooMuch() {
+  void shouldAcceptAThousandCellsAndRejectOversizedNotebooks() {
     TestingApi admin = new TestingApi(base, node.adminToken());
     ObjectNode notebook = notebook();
     for (int i = 0; i < 1_000; i++) {

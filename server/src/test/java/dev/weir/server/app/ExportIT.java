@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole results as files, read by the libraries that others read them with. */
+/** Tests result exports by reading the files with third-party libraries. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -86,7 +86,7 @@ class ExportIT {
   }
 
   @Test
-  void shouldWriteCsvInWhichTextIsNoFormula() throws InterruptedException {
+  void shouldEscapeFormulasInCsv() throws InterruptedException {
     String text = new String(fetch(export(ROWS, "CSV")), StandardCharsets.UTF_8);
 
     assertThat(text.lines().toList().get(1))
@@ -115,7 +115,7 @@ class ExportIT {
   }
 
   @Test
-  void shouldWriteManyRowsInTheirOrder() throws Exception {
+  void shouldExportManyRowsInOrder() throws Exception {
     JsonNode job = export("SELECT number AS n FROM numbers(300000) ORDER BY n DESC", "PARQUET");
     Path file = Files.write(folder.resolve("result.parquet"), fetch(job));
 
@@ -135,7 +135,7 @@ class ExportIT {
   }
 
   @Test
-  void shouldRefuseWhatHasNoRowsAndOtherPeoplesFiles() throws InterruptedException {
+  void shouldRejectStatementsWithoutRowsAndOtherUsersFiles() throws InterruptedException {
     assertThat(TestingApi.error(submit("CREATE TABLE x (id BIGINT)", "CSV")).path("code").asText())
         .isEqualTo("STATEMENT_NOT_SUPPORTED");
     assertThat(TestingApi.error(submit("SELEC 1", "CSV")).path("code").asText())

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The disk of a whole node fills up. What does not fit is refused as a whole and at once, the node
- * goes on answering, and once there is room it takes the same statement, without a restart.
+ * Tests a node whose disk is full. A write that does not fit fails immediately and atomically, and
+ * the node keeps serving queries. Once space is freed, the same statement succeeds without a
+ * restart.
  */
 @Timeout(300)
 class FullDiskIT {
@@ -54,7 +55,7 @@ class FullDiskIT {
   }
 
   @Test
-  void shouldRefuseAnInsertWhole() throws IOException {
+  void shouldRejectAnInsertAtomically() throws IOException {
     disk.leaveFree(20 * MIB);
 
     assertDiskFull(() -> node.run("INSERT INTO t " + MANY_ROWS));
@@ -66,7 +67,7 @@ class FullDiskIT {
   }
 
   @Test
-  void shouldRefuseAnUploadAndALoadWhole() throws IOException {
+  void shouldRejectAnUploadAndALoadAtomically() throws IOException {
     Path file = writeRows();
     disk.leaveFree(20 * MIB);
     assertDiskFull(() -> node.upload(file));
@@ -83,7 +84,7 @@ class FullDiskIT {
   }
 
   @Test
-  void shouldNotMakeATableOfAQueryThatDoesNotFit() throws IOException {
+  void shouldNotCreateATableFromAQueryThatDoesNotFit() throws IOException {
     disk.leaveFree(20 * MIB);
     String sql = "CREATE TABLE u PRIMARY KEY (id) AS " + MANY_ROWS;
 
@@ -106,7 +107,7 @@ class FullDiskIT {
   }
 
   @Test
-  void shouldAnswerWhileNothingCanBeWrittenAndGoOnWhenThereIsRoom() throws IOException {
+  void shouldServeQueriesWhileFullAndResumeWritesWhenSpaceIsFreed() throws IOException {
     disk.leaveFree(0);
 
     for (int again = 0; again < 3; again++) {
@@ -127,7 +128,7 @@ class FullDiskIT {
 
   @Test
   void shouldNotLoseTheCatalogToAFullDisk() throws IOException {
-    // These need the log only, which would stop if it met the full disk.
+    // These statements write only to the Raft log, which would stop if it hit the full disk.
     disk.leaveFree(0);
 
     for (int again = 0; again < 10; again++) {

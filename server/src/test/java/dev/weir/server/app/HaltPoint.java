@@ -2,28 +2,28 @@ package dev.weir.server.app;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** How far a write gets before its process is killed. */
+/** The stage of a write at which a test kills the process. */
 enum HaltPoint {
-  /** A data file is in the making. */
+  /** A data file is being written to the staging directory. */
   WHILE_STAGING,
-  /** The data files are written; none of them is beside the table's. */
+  /** The data files are staged, but none is in the table's directory yet. */
   BEFORE_DATA_FILE,
-  /** One data file is beside the table's, the others are not. */
+  /** One data file is in the table's directory; the others are not. */
   AFTER_FIRST_DATA_FILE,
-  /** All data files are beside the table's. */
+  /** All data files are in the table's directory. */
   BEFORE_MANIFEST,
-  /** The manifests are written, the table's new metadata is not. */
+  /** The manifests are written, but the new table metadata is not. */
   BEFORE_METADATA,
-  /** The table's new metadata is written, the commit has not been sent to meta. */
+  /** The new table metadata is written, but the commit has not been sent to meta. */
   BEFORE_COMMIT,
-  /** Meta has committed; the writer has not heard of it. */
+  /** Meta has committed, but the writer has not received the response. */
   AFTER_COMMIT,
-  /** The process goes on until it is killed. */
+  /** The process keeps running until it is killed. */
   NEVER;
 
   static final String REACHED = "reached ";
 
-  /** Tells the parent process, which then kills this one. */
+  /** Notifies the parent process, which then kills this process. */
   void halt() {
     System.out.println(REACHED + name());
     System.out.flush();

@@ -11,7 +11,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 
-/** The doors of probes of a process that works: open, and nothing beside them is. */
+/**
+ * Checks that a healthy process serves its probe endpoints, and nothing else, without
+ * authentication.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 class HealthIT {
@@ -19,8 +22,8 @@ class HealthIT {
   URI base;
 
   @Test
-  void shouldSayOkWithoutAToken() {
-    // Given nobody, and a browser, which would be given the app at a path that is not there
+  void shouldReturnOkWithoutAToken() {
+    // Given an anonymous browser, which would be served the web app for an unknown path
     TestingApi nobody = new TestingApi(base, null);
 
     // When
@@ -39,7 +42,7 @@ class HealthIT {
   }
 
   @Test
-  void shouldOpenNothingBesideReadingIt() {
+  void shouldAllowOnlyReadingTheProbesWithoutAToken() {
     TestingApi nobody = new TestingApi(base, null);
     assertThat(
             TestingApi.send(nobody.request("/healthz").POST(BodyPublishers.noBody())).statusCode())

@@ -28,8 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a user has no right on cannot be told from what is not there, at any door: every answer
- * about {@code vault.plans}, which is there, is the one about {@code vault.clans}, which is not.
+ * Checks that no API distinguishes an object on which a user has no privilege from a nonexistent
+ * one. Every response about {@code vault.plans}, which exists, must equal the response about {@code
+ * vault.clans}, which does not.
  */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
@@ -101,7 +102,7 @@ class InvisibleObjectsIT {
         "CREATE SCHEMA vault",
         "CREATE SCHEMA IF NOT EXISTS vault",
       })
-  void shouldFailAsIfItWereNotThere(String sql) {
+  void shouldFailAsIfTheObjectDidNotExist(String sql) {
     JsonNode there = user.fail(sql);
     JsonNode notThere = user.fail(other(sql));
 
@@ -121,7 +122,7 @@ class InvisibleObjectsIT {
         "SHOW SCHEMAS",
         "SHOW GRANTS",
       })
-  void shouldListNothingOfIt(String sql) {
+  void shouldOmitTheObjectFromListings(String sql) {
     assertThat(user.rows(sql).toString().replace(THERE, NOT_THERE))
         .isEqualTo(user.rows(other(sql)).toString());
     assertThat(admin.rows("SELECT count(*) FROM vault.plans")).hasSize(1);
@@ -129,7 +130,7 @@ class InvisibleObjectsIT {
   }
 
   @Test
-  void shouldNotNameItInTheCatalogNorInTheSearch() {
+  void shouldOmitTheObjectFromCatalogAndSearch() {
     for (String path :
         List.of(
             "/api/v1/catalog",
@@ -164,7 +165,7 @@ class InvisibleObjectsIT {
         "POST /iceberg/v1/tables/rename {\"source\": {\"namespace\": [\"vault\"], \"name\":"
             + " \"plans\"}, \"destination\": {\"namespace\": [\"open\"], \"name\": \"x\"}}",
       })
-  void shouldAnswerAsIfItWereNotThere(String call) {
+  void shouldRespondAsIfTheObjectDidNotExist(String call) {
     HttpResponse<String> there = answer(call);
     HttpResponse<String> notThere = answer(other(call));
 
@@ -186,7 +187,7 @@ class InvisibleObjectsIT {
         "POST /iceberg/v1/namespaces {\"namespace\": [\"vault\"], \"properties\": {}}",
         "GET /api/v1/catalog/vault/x",
       })
-  void shouldAnswerAsIfItsNamespaceWereNotThere(String call) {
+  void shouldRespondAsIfTheNamespaceDidNotExist(String call) {
     HttpResponse<String> there = answer(call);
     HttpResponse<String> notThere = answer(call.replace("vault", "fault"));
 
@@ -208,7 +209,7 @@ class InvisibleObjectsIT {
   }
 
   @Test
-  void shouldNotNameItInTheMetadataOfFlightSql() throws Exception {
+  void shouldOmitTheObjectFromFlightSqlMetadata() throws Exception {
     Properties properties = new Properties();
     properties.put("token", user.token());
     properties.put("useEncryption", "false");
@@ -241,7 +242,7 @@ class InvisibleObjectsIT {
     return text.replace(THERE, NOT_THERE).replace("Plans", "Clans");
   }
 
-  /** As the answer about the other name would read. */
+  /** Normalizes an error so that it can be compared with the error for the other name. */
   private static String withoutId(JsonNode error) {
     return other(error.toString().replace(error.path("queryId").asText(), ""));
   }

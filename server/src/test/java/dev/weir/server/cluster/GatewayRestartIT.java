@@ -52,13 +52,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Statements whose gateway, worker or commit response is lost. */
+/** Tests statements whose gateway, worker or commit response is lost. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 class GatewayRestartIT {
   private static final String ENDLESS = "SELECT count(*) FROM range(100000000000) a";
 
-  /** Its keys differ in each execution, so the primary key cannot hide a second one. */
+  /** An insert with random keys, so that the primary key cannot hide a duplicate execution. */
   private static final String INSERT =
       "INSERT INTO t SELECT 10 + (random() * 1e15)::BIGINT, 1 FROM range(2)";
 
@@ -223,7 +223,7 @@ class GatewayRestartIT {
   }
 
   @Test
-  void shouldGiveCodesToInteractiveStatementsOfALostGateway() throws Exception {
+  void shouldReturnErrorCodesForInteractiveStatementsOfALostGateway() throws Exception {
     QueryHandle read = remote.submit(request("/* report */ (" + ENDLESS + ")"));
     QueryHandle write = remote.submit(request("INSERT INTO t SELECT 7, (" + ENDLESS + ")"));
 
@@ -271,7 +271,10 @@ class GatewayRestartIT {
         .hasMessageContaining("the connection to the gateway was lost");
   }
 
-  /** Blocks the next commit, before or after it is applied; the result counts down by then. */
+  /**
+   * Blocks the next commit, before or after it is applied. The returned latch opens when the commit
+   * is blocked.
+   */
   private CountDownLatch holdNextCommit(boolean applied, CountDownLatch release) {
     CountDownLatch reached = new CountDownLatch(1);
     warehouse.onNextCommit(
@@ -284,7 +287,7 @@ class GatewayRestartIT {
     return reached;
   }
 
-  /** The old gateway becomes unreachable, and its statements continue. */
+  /** Makes the old gateway unreachable while its statements keep running. */
   private void loseGateway() {
     port = replacementServer.port();
     oldServer.close();
