@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What jobs, locks and messages must do, whatever carries them. */
+/** The contract for jobs, locks and messages that every backend must satisfy. */
 public abstract class CoordinationContractTest {
   private static final Set<String> KINDS = Set.of("notebook", "query");
   private static final Duration SOON = Duration.ofSeconds(30);
@@ -32,10 +32,13 @@ public abstract class CoordinationContractTest {
 
   private final List<Coordination> opened = new ArrayList<>();
 
-  /** One more process on the same ground, which is empty when a test begins. */
+  /**
+   * Opens another client of the same backend, which simulates another process. The backend is empty
+   * at the start of each test.
+   */
   protected abstract Coordination open(QueueLimits limits);
 
-  /** Empties the ground. */
+  /** Deletes all data in the backend. */
   protected abstract void clear();
 
   @BeforeEach
@@ -101,12 +104,12 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldKeepOneJobOfAKey() throws Exception {
+  void shouldDeduplicateJobsByKey() throws Exception {
     JobQueue one = process(LONG).jobs();
     JobQueue other = process(LONG).jobs();
     NewJob tick = job("ada").withKey("tick-1");
 
-    // When two submit it at once, and again after its end
+    // When two processes submit the job concurrently, and again after it has finished
     List<Job> both = atOnce(() -> one.submit(tick), () -> other.submit(tick));
     assertThat(both.get(0).id()).isEqualTo(both.get(1).id());
     one.end(claim(one), new JobEnd.Succeeded(null));
@@ -119,7 +122,7 @@ public abstract class CoordinationContractTest {
 
   @Test
   void shouldGiveTheJobOfALostWorkerToAnother() throws InterruptedException {
-    // Given a worker that claims a job and is never heard of again
+    // Given a worker that claims a job and then disappears
     JobQueue lost = process(SHORT).jobs();
     JobQueue other = process(SHORT).jobs();
     lost.submit(job("ada"));
@@ -128,7 +131,7 @@ public abstract class CoordinationContractTest {
     // When
     Claim taken = claim(other);
 
-    // Then what the first one still says does not count
+    // Then the first worker's later calls have no effect
     assertThat(taken.job().id()).isEqualTo(old.job().id());
     assertThat(taken.job().attempt()).isEqualTo(2);
     assertThat(lost.renew(old, JobProgress.NONE)).isEqualTo(Claim.Standing.LOST);
@@ -138,14 +141,14 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldEndAJobThatKeepsLosingItsWorkers() throws InterruptedException {
+  void shouldFailAJobThatKeepsLosingItsWorkers() throws InterruptedException {
     // Given
     JobQueue jobs = process(SHORT).jobs();
     String id = jobs.submit(job("ada").withAttemptsMax(2)).id();
     claim(jobs);
     claim(jobs);
 
-    // When it is lost for the second time, and other work goes on
+    // When the job loses its worker a second time while other work continues
     jobs.submit(job("bob").withDelayMillis(1_000));
     assertThat(claim(jobs).job().principal()).isEqualTo("bob");
 
@@ -157,7 +160,7 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldTryAgainWhatFailsUntilItsAttemptsAreUsedUp() throws InterruptedException {
+  void shouldRetryAFailingJobUntilItsAttemptsAreExhausted() throws InterruptedException {
     // Given
     JobQueue jobs = process(LONG).jobs();
     String id = jobs.submit(job("ada")).id();
@@ -169,7 +172,7 @@ public abstract class CoordinationContractTest {
       jobs.end(claim, new JobEnd.Failed(failure("try " + attempt), true));
     }
 
-    // Then it stays to be looked at, and can be begun again
+    // Then the failed job can be inspected and retried
     Job dead = jobs.find(id).orElseThrow();
     assertThat(dead.state()).isEqualTo(JobState.FAILED);
     assertThat(dead.error().message()).isEqualTo("try 3");
@@ -179,7 +182,7 @@ public abstract class CoordinationContractTest {
     assertThat(again.job().attempt()).isEqualTo(1);
     jobs.end(again, new JobEnd.Failed(failure("for good"), false));
     assertThat(jobs.find(id).orElseThrow().state()).isEqualTo(JobState.FAILED);
-    assertThat(jobs.retry("job-of-nobody")).isEmpty();
+    assertThat(jobs.retry("job-unknown")).isEmpty();
   }
 
   @Test
@@ -206,14 +209,14 @@ public abstract class CoordinationContractTest {
 
   @Test
   void shouldStartByPriorityAndLetPrincipalsTakeTurns() throws InterruptedException {
-    // Given somebody with many jobs before others come
+    // Given one user who submitted many jobs before the others
     JobQueue jobs = process(LONG).jobs();
     for (int i = 0; i < 4; i++) {
       jobs.submit(job("ada"));
     }
     jobs.submit(job("bob"));
     jobs.submit(job("bob"));
-    jobs.submit(job("upkeep").withPriority(NewJob.UPKEEP));
+    jobs.submit(job("maintenance").withPriority(NewJob.UPKEEP));
     jobs.submit(job("urgent").withPriority(NewJob.ASKED + 1));
 
     // Then
@@ -221,11 +224,12 @@ public abstract class CoordinationContractTest {
     for (int i = 0; i < 8; i++) {
       order.add(claim(jobs).job().principal());
     }
-    assertThat(order).containsExactly("urgent", "ada", "bob", "ada", "bob", "ada", "ada", "upkeep");
+    assertThat(order)
+        .containsExactly("urgent", "ada", "bob", "ada", "bob", "ada", "ada", "maintenance");
   }
 
   @Test
-  void shouldStartADelayedJobNotBeforeItsTime() throws InterruptedException {
+  void shouldNotStartADelayedJobEarly() throws InterruptedException {
     JobQueue jobs = process(LONG).jobs();
     Job late = jobs.submit(job("ada").withDelayMillis(700));
     assertThat(claimNow(jobs)).isEmpty();
@@ -237,20 +241,20 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldCancelWhatWaitsAndWhatRuns() throws InterruptedException {
+  void shouldCancelQueuedAndRunningJobs() throws InterruptedException {
     JobQueue jobs = process(LONG).jobs();
     String waiting = jobs.submit(job("ada")).id();
     assertThat(jobs.cancel(waiting).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
     assertThat(claimNow(jobs)).isEmpty();
 
-    // A worker hears of it when it renews its claim
+    // A worker learns of the cancellation when it renews its claim
     String running = jobs.submit(job("ada")).id();
     Claim claim = claim(jobs);
     assertThat(jobs.cancel(running).orElseThrow().stopping()).isTrue();
     assertThat(jobs.renew(claim, JobProgress.NONE)).isEqualTo(Claim.Standing.STOPPING);
     assertThat(jobs.end(claim, new JobEnd.Cancelled())).isTrue();
     assertThat(jobs.find(running).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
-    assertThat(jobs.cancel("job-of-nobody")).isEmpty();
+    assertThat(jobs.cancel("job-unknown")).isEmpty();
   }
 
   @Test
@@ -263,7 +267,7 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldRefuseWhatIsTooMuch() {
+  void shouldRejectJobsBeyondTheQueueLimits() {
     JobQueue jobs = process(LONG).jobs();
     IntStream.range(0, LONG.waitingOfPrincipalMax()).forEach(i -> jobs.submit(job("ada")));
 
@@ -279,7 +283,7 @@ public abstract class CoordinationContractTest {
 
   @Test
   void shouldGiveEachJobToOneWorker() throws Exception {
-    // Given more workers than one process has
+    // Given workers in several processes
     List<JobQueue> processes = List.of(process(LONG).jobs(), process(LONG).jobs());
     int count = LONG.waitingOfPrincipalMax();
     IntStream.range(0, count).forEach(i -> processes.getFirst().submit(job("ada")));
@@ -301,7 +305,7 @@ public abstract class CoordinationContractTest {
     List<String> done = new ArrayList<>();
     atOnce(workers).forEach(done::addAll);
 
-    // Then none was done twice; who found all candidates taken may have left early
+    // Then no job ran twice; a worker that lost the race for all candidates may have stopped early
     processes.getFirst().list(new JobFilter("default", "ada", JobState.QUEUED, 100));
     for (Optional<Claim> c = claimNow(processes.getFirst());
         c.isPresent();
@@ -312,7 +316,7 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldLetOneHoldALockUntilItIsLost() throws InterruptedException {
+  void shouldGrantALockToOneHolderUntilItExpires() throws InterruptedException {
     // Given
     Locks one = process(LONG).locks();
     Locks other = process(LONG).locks();
@@ -328,7 +332,7 @@ public abstract class CoordinationContractTest {
     assertThat(held.renew()).isFalse();
     assertThat(other.tryLock("scheduler")).isPresent();
 
-    // Who does not renew it loses it
+    // A holder that does not renew the lock loses it
     Locks.Held forgotten = process(SHORT).locks().tryLock("short").orElseThrow();
     Optional<Locks.Held> next = Optional.empty();
     for (int i = 0; i < 600 && next.isEmpty(); i++) {
@@ -342,7 +346,7 @@ public abstract class CoordinationContractTest {
   }
 
   @Test
-  void shouldTellEverybodyWhoListens() throws InterruptedException {
+  void shouldDeliverMessagesToAllSubscribers() throws InterruptedException {
     // Given
     Coordination sender = process(LONG);
     BlockingQueue<String> own = new LinkedBlockingQueue<>();

@@ -11,7 +11,7 @@ import java.util.Arrays;
 public final class TestingPrograms {
   private TestingPrograms() {}
 
-  /** The path of a program; skips the test if it is not installed. */
+  /** Returns the path of an executable, and skips the test if it is not installed. */
   public static String require(String name) {
     return Arrays.stream(
             (System.getenv("PATH") + File.pathSeparator + "/usr/sbin")

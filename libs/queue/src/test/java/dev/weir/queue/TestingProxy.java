@@ -22,12 +22,14 @@ public final class TestingProxy implements AutoCloseable {
     Thread.startVirtualThread(this::accept);
   }
 
-  /** The port to connect to. */
+  /** Returns the port to connect to. */
   public int port() {
     return server.getLocalPort();
   }
 
-  /** Silences all connections, for good, and new ones until {@link #restore}. */
+  /**
+   * Drops all traffic: permanently on existing connections, and on new ones until {@link #restore}.
+   */
   public synchronized void blackHole() {
     epoch++;
   }
@@ -64,7 +66,10 @@ public final class TestingProxy implements AutoCloseable {
     }
   }
 
-  /** The server sees a silenced connection end, so that it releases its locks as if restarted. */
+  /**
+   * Copies one direction of a connection. The server sees a black-holed connection close, so that
+   * it releases its locks as if it had restarted.
+   */
   private void copy(Socket from, Socket to, int born, boolean toServer) {
     byte[] buffer = new byte[8192];
     try {
@@ -74,7 +79,7 @@ public final class TestingProxy implements AutoCloseable {
         to.getOutputStream().write(buffer, 0, n);
       }
     } catch (IOException e) {
-      // One side is gone.
+      // One side closed the connection.
     }
     closeQuietly(toServer || epoch == born ? to : from);
   }
@@ -83,7 +88,7 @@ public final class TestingProxy implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is closed already.
+      // The socket is already closed.
     }
   }
 

@@ -13,7 +13,7 @@ public final class TestingWait {
 
   private TestingWait() {}
 
-  /** Returns once the condition holds; UNAVAILABLE counts as not yet. */
+  /** Waits until the condition holds. An UNAVAILABLE error counts as false. */
   public static void until(String description, BooleanSupplier condition) {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     WeirException last = null;

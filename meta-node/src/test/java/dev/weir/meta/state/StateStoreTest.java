@@ -47,7 +47,7 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldCompareWithTheEntryThatChangedAValue() throws IOException {
+  void shouldCheckTheIndexOfAValuesLastChange() throws IOException {
     try (StateStore store = open()) {
       store.apply(1, 1, put("a", "1").build());
       store.apply(1, 2, put("other", "1").build());
@@ -67,7 +67,7 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldSeeWhetherAPrefixIsEmpty() throws IOException {
+  void shouldCheckWhetherAPrefixIsEmpty() throws IOException {
     try (StateStore store = open()) {
       store.apply(1, 1, put("n/x", "1").build());
 
@@ -103,7 +103,7 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldTryARequestAgainThatWasNotCommitted() throws IOException {
+  void shouldAllowRetryingAnUncommittedRequest() throws IOException {
     try (StateStore store = open()) {
       Transaction conditional = put("a", "1").addConditions(on("gate").setPresent(true)).build();
       assertThat(store.apply(1, 1, conditional).getStatus()).isEqualTo(Outcome.Status.CONFLICT);
@@ -115,25 +115,25 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldForgetRequestsThatAreOld() throws IOException {
+  void shouldEvictExpiredRequests() throws IOException {
     try (StateStore store = open()) {
-      // Given a request of long ago
+      // Given an old request
       Transaction old = add("u", 1).setProposedMillis(0).build();
       store.apply(1, 1, old);
 
-      // When a later one comes by
+      // When a transaction is applied after the request's lifetime
       store.apply(
           1,
           2,
           put("a", "1").setProposedMillis(TransactionPlan.REQUEST_LIFETIME_MILLIS + 1).build());
 
-      // Then its id is free again
+      // Then the old request's ID can be used again
       assertThat(store.apply(1, 3, old).getStatus()).isEqualTo(Outcome.Status.COMMITTED);
     }
   }
 
   @Test
-  void shouldForgetRequestsBeyondTheWindow() throws IOException {
+  void shouldEvictRequestsBeyondTheWindow() throws IOException {
     try (StateStore store = open()) {
       Transaction old = add("u", 1).build();
       store.apply(1, 1, old);
@@ -146,7 +146,7 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldFindItsPositionAgain() throws IOException {
+  void shouldRecoverItsLogPositionAfterReopening() throws IOException {
     try (StateStore store = open()) {
       store.apply(3, 17, put("a", "1").build());
     }
@@ -157,7 +157,7 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldBeReplacedByAnArchive() throws IOException {
+  void shouldRestoreFromAnArchive() throws IOException {
     // Given
     Path archive = folder.resolve("archive");
     try (StateStore source = StateStore.open(folder.resolve("source"))) {
@@ -194,7 +194,7 @@ class StateStoreTest {
   }
 
   @Test
-  void shouldSayThatItHasBeenStopped() {
+  void shouldRejectReadsAfterClosing() {
     StateStore store = open();
     store.close();
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The laptop's database, which is open in one process only; messages stay within one {@link
- * Coordination}.
+ * Runs the contract against the embedded H2 database. Only one process can open it, so messages
+ * stay within one {@link Coordination}.
  */
 class H2CoordinationIT extends CoordinationContractTest {
   @TempDir static Path folder;

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL behind a real PgBouncer in transaction mode, including the migrations. */
+/**
+ * Runs the contract and the migrations against PostgreSQL behind a real PgBouncer in transaction
+ * mode.
+ */
 class PgBouncerCoordinationIT extends CoordinationContractTest {
   private static final Deque<AutoCloseable> OPENED = new ArrayDeque<>();
 

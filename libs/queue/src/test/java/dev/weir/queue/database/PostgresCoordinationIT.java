@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** A cluster's database: a real server. */
+/** Runs the contract against a real PostgreSQL server. */
 class PostgresCoordinationIT extends CoordinationContractTest {
   private static EmbeddedPostgres server;
   private static MetadataDatabase database;

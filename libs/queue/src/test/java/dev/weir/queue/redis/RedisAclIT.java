@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole contract on Redis 7, as a user with only the ACL rules of the manual. */
+/** Runs the contract against Redis 7, as a user with only the documented ACL rules. */
 @Tag("long")
 class RedisAclIT extends CoordinationContractTest {
   @TempDir static Path folder;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Redis, also one that is killed, and one that wants TLS and a password. */
+/** Runs the contract against a real Redis, and tests crashes, TLS and passwords. */
 class RedisCoordinationIT extends CoordinationContractTest {
   private static final String PASSWORD = "pass of the server";
 
@@ -85,7 +85,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
   @Test
   void shouldLoseNothingWhenRedisIsKilled() throws Exception {
     try (Coordination before = open(QueueLimits.standard())) {
-      // Given jobs in every state, and somebody who listens
+      // Given jobs in every state, and a subscriber
       JobQueue jobs = before.jobs();
       BlockingQueue<String> heard = new LinkedBlockingQueue<>();
       before.topics().subscribe("news", heard::add);
@@ -103,7 +103,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
       try (Coordination begunWithout = open(QueueLimits.standard())) {
         server.start();
 
-        // Then all is as it was, and both find the way back
+        // Then no state is lost, and both clients reconnect
         await(() -> begunWithout.carrier().orElseThrow().answers());
         await(() -> before.carrier().orElseThrow().answers());
         assertThat(jobs.find(done).orElseThrow().result()).isEqualTo("{\"rows\": 1}");
@@ -122,8 +122,8 @@ class RedisCoordinationIT extends CoordinationContractTest {
   }
 
   @Test
-  void shouldTakeOverWhatTheMetadataDatabaseHas() throws Exception {
-    // Given jobs from a time without Redis
+  void shouldMigrateJobsFromTheMetadataDatabase() throws Exception {
+    // Given jobs that were submitted before Redis was configured
     Job waiting;
     Job ended;
     try (Coordination without = new DatabaseCoordination(database, QueueLimits.standard())) {
@@ -162,7 +162,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
   }
 
   @Test
-  void shouldSpeakTlsWithAPassword() throws Exception {
+  void shouldConnectWithTlsAndAPassword() throws Exception {
     // Given
     Path own = Files.createDirectories(folder.resolve("tls"));
     Path certificate = makeCertificate(own);
@@ -190,7 +190,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
           Coordination without = open(config.with("", "wrong", certificate, "lake"))) {
         with.jobs().submit(job("ada"));
 
-        // Then it works, and says what is wrong with the server
+        // Then the queue works, and the status warns about the server's settings
         assertThat(claim(with.jobs()).job().principal()).isEqualTo("ada");
         await(() -> with.carrier().orElseThrow().detail().contains("maxmemory-policy"));
         assertThatThrownBy(() -> without.jobs().depth())
@@ -204,7 +204,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
     return new RedisCoordination(config, QueueLimits.standard(), new LeftJobs(database));
   }
 
-  /** Signed by itself, and good for loopback. */
+  /** Generates a self-signed certificate that is valid for the loopback address. */
   private static Path makeCertificate(Path own) throws Exception {
     Path store = own.resolve("server.p12");
     String options =

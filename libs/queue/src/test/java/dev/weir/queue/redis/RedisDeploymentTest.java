@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The base of tests that start Redis servers of their own. */
+/** Base class of tests that start their own Redis servers. */
 @Timeout(180)
 abstract class RedisDeploymentTest {
   @TempDir static Path folder;
@@ -93,7 +93,10 @@ abstract class RedisDeploymentTest {
     assertThat(coordination.carrier().orElseThrow().answers()).isFalse();
   }
 
-  /** Waits until it is healthy without warnings, and then uses jobs, locks and messages. */
+  /**
+   * Waits until the backend is healthy without warnings, and then exercises jobs, locks and
+   * messages.
+   */
   static void assertWorks(Coordination coordination) throws InterruptedException {
     until("it is healthy", () -> coordination.carrier().orElseThrow().answers());
     assertThat(coordination.carrier().orElseThrow().detail()).isEqualTo(RedisHealth.HEALTHY);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real Redis that is full, read-only, managed by others, or restricted by an ACL. */
+/** Tests a real Redis that is full, read-only, provider-managed, or restricted by an ACL. */
 class RedisRestrictionsIT extends RedisDeploymentTest {
 
   @ParameterizedTest

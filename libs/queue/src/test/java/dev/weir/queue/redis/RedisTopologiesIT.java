@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real Sentinel and Cluster deployments, including a failover. */
+/** Tests real Sentinel and Cluster deployments, including failovers. */
 class RedisTopologiesIT extends RedisDeploymentTest {
   private static final int SLOTS = 16_384;
 
   @Test
   void shouldFindTheMasterThroughSentinel() throws Exception {
-    // Given a Sentinel that requires the same password, behind one that is down
+    // Given a Sentinel that requires the same password, listed after one that is down
     TestingRedis master = start("--requirepass", "secret");
     TestingRedis sentinel =
         startSentinel(master, "sentinel auth-pass jobs secret", "requirepass secret");
@@ -109,7 +109,10 @@ class RedisTopologiesIT extends RedisDeploymentTest {
         "--repl-diskless-sync-delay", "0");
   }
 
-  /** The first node owns only the warehouse's slot; a third node gets slot 0, a fourth none. */
+  /**
+   * Forms a cluster. The first node owns only the warehouse's slot; a third node gets slot 0, and a
+   * fourth none.
+   */
   private static void formCluster(TestingRedis... nodes) {
     int slot = Integer.parseInt(nodes[0].ask("CLUSTER KEYSLOT weir").substring(1));
     nodes[0].require("CLUSTER ADDSLOTS " + slot);

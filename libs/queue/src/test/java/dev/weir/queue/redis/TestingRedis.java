@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import redis.embedded.core.ExecutableProvider;
 
-/** A real Redis on a port of this machine, which can be killed and started again over its files. */
+/** A real Redis on a local port, which can be killed and restarted with its data. */
 public final class TestingRedis implements AutoCloseable {
   private final List<String> command;
   private final int port;
@@ -29,17 +29,17 @@ public final class TestingRedis implements AutoCloseable {
   }
 
   /**
-   * Starts one that writes each change to disk before it acknowledges it.
+   * Starts a Redis that writes each change to disk before acknowledging it.
    *
-   * @param folder for its program and its files
-   * @param settings more of them, as on its command line
+   * @param folder directory for the executable and the data
+   * @param settings additional command-line arguments
    */
   public static TestingRedis start(Path folder, String... settings)
       throws IOException, InterruptedException {
     return start(embedded(folder), folder, settings);
   }
 
-  /** As {@link #start}, with the installed Redis 7 or newer; skips the test if there is none. */
+  /** Like {@link #start}, with the installed Redis 7 or newer. Skips the test if there is none. */
   static TestingRedis startInstalled(Path folder, String... settings)
       throws IOException, InterruptedException {
     return start(TestingPrograms.require("redis-server"), folder, settings);
@@ -79,14 +79,14 @@ public final class TestingRedis implements AutoCloseable {
     return new TestingRedis(command, port);
   }
 
-  /** Starts it again and waits until it has read its files. */
+  /** Restarts the server and waits until it has loaded its data. */
   public void start() throws IOException, InterruptedException {
     process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
-    // One that wants a password answers with an error, and so works.
+    // A server that requires a password replies with an error, which also shows that it is up.
     String answer = "";
     while (answer.isEmpty() || answer.contains("LOADING")) {
       if (!process.isAlive()) {
@@ -97,7 +97,10 @@ public final class TestingRedis implements AutoCloseable {
     }
   }
 
-  /** The reply to a command: a bulk string, or else its first line; empty when there is none. */
+  /**
+   * Sends a command and returns the bulk string reply, or else the reply's first line. Returns an
+   * empty string if there is no reply.
+   */
   String ask(String line) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
@@ -118,7 +121,7 @@ public final class TestingRedis implements AutoCloseable {
     }
   }
 
-  /** Deletes everything. */
+  /** Deletes all keys. */
   void clear() {
     require("FLUSHALL");
   }
@@ -131,17 +134,16 @@ public final class TestingRedis implements AutoCloseable {
     }
   }
 
-  /** The port on which it listens. */
   public int port() {
     return port;
   }
 
-  /** How it is reached. */
+  /** Returns the connection settings of this server. */
   public RedisConfig config() {
     return RedisConfig.parse("redis://127.0.0.1:" + port);
   }
 
-  /** As kill -9 does. */
+  /** Kills the server with SIGKILL. */
   public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
