@@ -41,7 +41,7 @@ class SettingsStoreIT {
                       SETTINGS.toBuilder()
                           .setClusters(0, SMALL.toBuilder().setQueueMax(0))
                           .build()))
-          .hasMessageContaining("admit no query");
+          .hasMessageContaining("do not allow any query to run");
     }
     try (RaftNode raft = start()) {
       assertThat(new SettingsStore(raft).load()).isEqualTo(SETTINGS);
