@@ -1,5 +1,6 @@
-// Sums up what a run of the tests left in the modules' reports: what failed, what was not tested and why, the slowest classes, one line of
-// totals. Usage: report.mjs SECONDS, the time (since 1970) at which the run began. Exit code 1 when a test failed or none ran.
+// Summarizes the test reports of all modules: failures, skipped tests with their reasons, the slowest classes
+// and the totals. Usage: report.mjs SECONDS, the start of the run in epoch seconds. Exits with 1 if a test
+// failed or no test ran.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 
 const SLOWEST = 10;
@@ -23,7 +24,7 @@ const reasons = new Map();
 let passed = 0;
 let skipped = 0;
 for (const file of reports) {
-  // Of what a test printed or threw, the first line says enough.
+  // Keep only the first line of a test's output or stack trace.
   const xml = readFileSync(file, "utf8").replace(/<!\[CDATA\[([^]*?)\]\]>/g, (_, plain) => asXml(plain.split("\n")[0]));
   for (const [suite] of xml.matchAll(/<testsuite\s[^>]*>/g)) {
     classes.push({ name: attribute(suite, "name"), seconds: Number(attribute(suite, "time").replaceAll(",", "")) });

@@ -1,4 +1,4 @@
-// Opens a page in a browser without any cache, signed in, and prints what it took as JSON.
+// Opens a page in a signed-in browser with an empty cache and prints the load measurements as JSON.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
@@ -11,11 +11,11 @@ const browser = await chromium.launch({
 });
 try {
   const context = await browser.newContext({ viewport: { width: 1440, height: 1600 } });
-  // The session is made without loading any page, so that the browser's cache stays empty.
+  // Create the session without loading a page, so that the browser cache stays empty.
   const session = await context.request.post(new URL('/api/v1/session', url).href, {
     data: { token: process.env.WEIR_TOKEN },
   });
-  if (!session.ok()) throw new Error(`sign-in answered ${session.status()}`);
+  if (!session.ok()) throw new Error(`sign-in failed with HTTP status ${session.status()}`);
   const page = await context.newPage();
   const network = await context.newCDPSession(page);
   await network.send('Network.enable');
@@ -33,7 +33,8 @@ try {
     if (scripts.has(event.requestId)) scriptBytes += event.encodedDataLength;
   });
   await page.goto(url.href, { waitUntil: 'commit' });
-  // A chart is there when it was answered (data-cache) and, if it is a picture, drawn (data-drawn).
+  // A chart is complete once its query has returned (data-cache) and, if it is graphical, it has been
+  // rendered (data-drawn).
   const seen = await page.waitForFunction(() => {
     const charts = [...document.querySelectorAll('[data-chart]')];
     const answered = charts.length > 0 && charts.every((chart) => chart.dataset.cache !== undefined);
