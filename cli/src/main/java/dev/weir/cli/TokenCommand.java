@@ -63,7 +63,7 @@ final class TokenCommand implements Callable<Integer> {
         made.path("id").asText(),
         made.path("user").asText(),
         Instant.ofEpochMilli(made.path("expiresEpochMillis").asLong()));
-    made.path("warnings").forEach(warning -> System.err.println("warning: " + warning.asText()));
+    Terminal.printWarnings(made);
     System.out.println(made.path("token").asText());
     return 0;
   }

@@ -33,13 +33,13 @@ public final class ComputeNode implements AutoCloseable {
   }
 
   /**
-   * What a node needs of its surroundings; all of it stays with the caller.
+   * External dependencies of the node. The caller retains ownership of all of them.
    *
-   * @param store where the tables are
-   * @param io the same for Iceberg
-   * @param meta where the node says that it lives
-   * @param token of the parts of the warehouse
-   * @param metrics where the node's metrics are shown
+   * @param store object store that holds the tables
+   * @param io Iceberg access to the same store
+   * @param meta meta service, where the node registers and renews its lease
+   * @param token the warehouse's internal token
+   * @param metrics registry for the node's metrics
    */
   public record Surroundings(
       ObjectStore store,

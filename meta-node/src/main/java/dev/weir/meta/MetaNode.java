@@ -139,12 +139,12 @@ public final class MetaNode implements AutoCloseable {
   }
 
   /**
-   * The catalog at one moment, and the files that its tables and views have then.
+   * A point-in-time backup of the catalog, with the files that its tables and views reference.
    *
-   * @param state for {@link #copyFile}
-   * @param folder key prefix of all tables, no slash at either end
-   * @param keys in the object store; some may be missing
-   * @param incomplete locations of the tables that reference files elsewhere, which are omitted
+   * @param state the serialized state, to be written to {@link #copyFile}
+   * @param folder key prefix of all tables, without a leading or trailing slash
+   * @param keys object store keys of the referenced files; some may not exist
+   * @param incomplete the locations of tables that reference files elsewhere, which are omitted
    */
   public record Copy(byte[] state, String folder, List<String> keys, Set<String> incomplete) {}
 

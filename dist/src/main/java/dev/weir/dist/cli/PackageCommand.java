@@ -26,7 +26,7 @@ public final class PackageCommand implements Callable<Integer> {
   @Option(
       names = "--output",
       paramLabel = "DIR",
-      description = "Folder for the file (default: server/target of the clone).")
+      description = "Output directory (default: server/target in the repository).")
   Path folder = Launched.root().resolve("server").resolve("target");
 
   /** Runs the command and exits the JVM with its exit code. */

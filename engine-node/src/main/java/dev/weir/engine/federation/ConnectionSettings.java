@@ -76,7 +76,7 @@ public record ConnectionSettings(
       ConnectionGuard.check(settings);
       return settings;
     } catch (JsonProcessingException e) {
-      throw invalid("the settings of the connection cannot be read: " + describe(e), null);
+      throw invalid("invalid connection settings: " + describe(e), null);
     }
   }
 

@@ -17,7 +17,7 @@ public final class OrderedColumns {
   private OrderedColumns() {}
 
   /**
-   * Names of the columns, keyed as in {@link
+   * Returns the column names, keyed as in {@link
    * dev.weir.engine.analyzer.resolve.ViewDefinition#ordered}.
    */
   public static Map<String, List<String>> of(

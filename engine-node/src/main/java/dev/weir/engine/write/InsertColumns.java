@@ -22,7 +22,9 @@ public final class InsertColumns {
       String column = layout.column(name).name();
       if (columns.contains(column)) {
         throw new WeirException(
-            ErrorCode.BAD_REQUEST, "the column " + column + " is named twice", "Name it once.");
+            ErrorCode.BAD_REQUEST,
+            "the column " + column + " is listed twice",
+            "Remove the duplicate from the column list.");
       }
       columns.add(column);
     }

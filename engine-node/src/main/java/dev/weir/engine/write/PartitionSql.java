@@ -125,8 +125,8 @@ final class PartitionSql {
   }
 
   /**
-   * The value that a partition is made of, as {@link dev.weir.engine.execution.duckdb.PrintedValue}
-   * reads it.
+   * Returns an expression for the partition field's source value, in the format that {@link
+   * dev.weir.engine.execution.duckdb.PrintedValue} parses.
    */
   static String printed(TableLayout layout, PartitionField field) {
     TypeID type = layout.schema().findType(field.sourceId()).typeId();

@@ -86,12 +86,12 @@ public record Token(Kind kind, String source, int start, int end) {
   public Token validate() {
     if (kind == Kind.UNTERMINATED) {
       throw switch (source.charAt(start)) {
-        case '/' -> unclosed("the comment is not closed", 2, "*/");
+        case '/' -> unclosed("unterminated comment", 2, "*/");
         case '"', '`' ->
-            unclosed("the quoted name is not closed", 1, source.substring(start, start + 1));
+            unclosed("unterminated quoted identifier", 1, source.substring(start, start + 1));
         case '$' ->
-            unclosed("the text is not closed", dollarDelimiter().length(), dollarDelimiter());
-        default -> unclosed("the text is not closed", isEscapeString() ? 2 : 1, "'");
+            unclosed("unterminated string literal", dollarDelimiter().length(), dollarDelimiter());
+        default -> unclosed("unterminated string literal", isEscapeString() ? 2 : 1, "'");
       };
     }
     if (kind == Kind.STRING && isEscapeString()) {
@@ -102,7 +102,8 @@ public record Token(Kind kind, String source, int start, int end) {
 
   /** The error of a parser that finds this token instead of {@code expected}. */
   public SqlSyntaxException unexpected(String expected) {
-    String found = kind == Kind.END ? "the statement ended" : "found " + shortened(text());
+    String found =
+        kind == Kind.END ? "found the end of the statement" : "found " + shortened(text());
     return new SqlSyntaxException("expected " + expected + ", " + found, null, start, length());
   }
 

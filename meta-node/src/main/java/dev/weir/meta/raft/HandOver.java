@@ -64,7 +64,7 @@ final class HandOver {
     try {
       boolean done = server.transferLeadership(request).isSuccess();
       if (done) {
-        LOG.info("leadership is handed over to {}", follower);
+        LOG.info("transferred leadership to {}", follower);
       }
       return done;
     } catch (IOException refused) {

@@ -44,10 +44,12 @@ public class DashboardDownloadEndpoint {
     this.files = files;
   }
 
-  /** All rows of a chart under the filters of the request, as a workbook. */
+  /** Downloads all rows of a chart with the request's filters, as a workbook. */
   @POST
   @Path("/{slug}/charts/{chart}/excel")
-  @Operation(operationId = "downloadChart", summary = "All rows of a chart as an Excel file")
+  @Operation(
+      operationId = "downloadChart",
+      summary = "Downloads all rows of a chart as an Excel file")
   public Response chartWorkbook(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -57,10 +59,12 @@ public class DashboardDownloadEndpoint {
         files.chart(Callers.of(request), slug, chart, ReportFormat.EXCEL, body));
   }
 
-  /** All rows of a chart under the filters of the request, as CSV. */
+  /** Downloads all rows of a chart with the request's filters, as CSV. */
   @POST
   @Path("/{slug}/charts/{chart}/csv")
-  @Operation(operationId = "downloadChartCsv", summary = "All rows of a chart as a CSV file")
+  @Operation(
+      operationId = "downloadChartCsv",
+      summary = "Downloads all rows of a chart as a CSV file")
   public Response chartCsv(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -70,10 +74,12 @@ public class DashboardDownloadEndpoint {
         files.chart(Callers.of(request), slug, chart, ReportFormat.CSV, body));
   }
 
-  /** The dashboard under the filters of the request, as the PDF of a report. */
+  /** Downloads the dashboard with the request's filters, as the PDF of a report. */
   @POST
   @Path("/{slug}/pdf")
-  @Operation(operationId = "downloadDashboardPdf", summary = "The dashboard as a PDF file")
+  @Operation(
+      operationId = "downloadDashboardPdf",
+      summary = "Downloads the dashboard as a PDF file")
   public Response pdf(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,

@@ -45,13 +45,14 @@ public final class ComputeDoor implements AutoCloseable {
   }
 
   /**
-   * Listens and takes queries.
+   * Starts the server and begins accepting queries.
    *
-   * @param parser of queries
-   * @param runner runs them; closed with the door
-   * @param files some bytes of a data file, for other nodes; null when they are not all here
-   * @param meta where the lease is renewed
-   * @param token of the parts of the warehouse
+   * @param parser parses query text
+   * @param runner executes queries; closed with the server
+   * @param files reads a byte range of a data file for a peer node; returns null unless the whole
+   *     range is cached locally
+   * @param meta meta service, where the lease is renewed
+   * @param token the warehouse's internal token
    * @throws WeirException PORT_IN_USE
    */
   public static ComputeDoor open(

@@ -5,11 +5,13 @@ import dev.weir.contracts.component.PartToken;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a gateway shows compute nodes, and what it wants to see.
+ * The credentials that a gateway presents to compute nodes and the identity that it expects from
+ * them.
  *
- * @param token of the parts of the warehouse
- * @param tls of both ends; null: plaintext
- * @param name that a node's certificate has to be good for, whatever its address; with TLS only
+ * @param token the warehouse's internal token
+ * @param tls mutual TLS settings; null for plaintext
+ * @param name host name that a node's certificate must be valid for, regardless of the node's
+ *     address; used only with TLS
  */
 public record NodeAccess(PartToken token, @Nullable PartTls tls, String name) {
 

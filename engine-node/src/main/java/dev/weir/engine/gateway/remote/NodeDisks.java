@@ -33,8 +33,10 @@ public final class NodeDisks implements Neighbours, AutoCloseable {
           .build();
 
   /**
-   * @param token of the parts of the warehouse
-   * @param tls of both ends; null: plaintext
+   * Creates the client.
+   *
+   * @param token the warehouse's internal token
+   * @param tls mutual TLS settings; null for plaintext
    */
   public NodeDisks(PartToken token, @Nullable PartTls tls) {
     this.token = token;

@@ -30,12 +30,12 @@ final class TableUpload {
   }
 
   /**
-   * Loads {@code file}, all of it or nothing.
+   * Uploads and loads {@code file} atomically.
    *
    * @param table {@code namespace.table}
-   * @param progress told of the query's status
+   * @param progress receives the query's status while it runs
    * @return the warnings of the load
-   * @throws WeirException the query's failure
+   * @throws WeirException if the query fails
    */
   List<String> load(String table, TableLoad load, Path file, Consumer<JsonNode> progress) {
     return follow(

@@ -66,12 +66,12 @@ public final class BackupRun {
   }
 
   /**
-   * What was made.
+   * The result of a backup run.
    *
-   * @param filesCopied that no earlier backup had
-   * @param missing files that tables name and the store does not have: these tables were damaged
-   *     before
-   * @param incomplete locations of the tables whose files elsewhere were not copied
+   * @param filesCopied the number of files that no earlier backup contained
+   * @param missing the files that tables reference but the store lacks; these tables were already
+   *     damaged
+   * @param incomplete the locations of tables whose files outside that location were not copied
    */
   public record Made(
       Backup backup,

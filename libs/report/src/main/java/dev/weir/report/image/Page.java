@@ -3,11 +3,12 @@ package dev.weir.report.image;
 import java.util.List;
 
 /**
- * A page of a document, or a picture.
+ * A rendered page of a document, or a single image.
  *
- * @param width in pixels of a screen
- * @param height in pixels of a screen
- * @param svg what is on it
- * @param notices on the first page, the data that the whole document omits or combines
+ * @param width width in CSS pixels
+ * @param height height in CSS pixels
+ * @param svg the page content
+ * @param notices on the first page only, descriptions of data that the whole document omits or
+ *     combines
  */
 public record Page(int width, int height, String svg, List<String> notices) {}

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Every program of a cluster, each built or fetched when it is first asked for and found in the
- * cache from then on.
+ * The executables of a test cluster. Each is built or downloaded on first use and then cached.
  *
- * @param cache where they are kept
- * @param sources folder {@code e2e/cluster/go} of the clone, with the Go module
- * @param progress told about what takes long
+ * @param cache stores the executables
+ * @param sources the repository's {@code e2e/cluster/go} directory, which contains the Go module
+ * @param progress receives messages about slow steps
  */
 public record ClusterBinaries(BuildCache cache, Path sources, Progress progress) {
   /** The version of Kubernetes that the Go module pins. */
